@@ -11,8 +11,11 @@ export interface Rights {
 /** Has an element for each space on the page, unless the console is read-only. */
 export const rightsBySpace: SvelteMap<string, Rights> = new SvelteMap();
 
-/** Returns whether to offer a change, which needs rights in a space and at least a feature level. */
-export function may(space: string, needed: Right[], version: number = 1): boolean {
+/** Returns whether to offer a change, which needs rights in a space and usually that the space is up. */
+export function may(space: string, needed: Right[], worksWhileDown: boolean = false): boolean {
   const known: Rights | undefined = rightsBySpace.get(space);
-  return known !== undefined && known.version >= version && needed.every((right) => known.rights.includes(right));
+  if (known === undefined) {
+    return false;
+  }
+  return (worksWhileDown || known.version > 0) && needed.every((right) => known.rights.includes(right));
 }

@@ -62,7 +62,7 @@
 </script>
 
 {#snippet dismiss(space: GridSpace)}
-  {#if space.missing && may(space.name, ['administer'], 0)}
+  {#if space.missing && may(space.name, ['administer'], true)}
     <Action label="Dismiss" question="Dismiss the space {space.name}?" path={of(space.name, '/dismiss')} danger>
       The console forgets the space, and its alerts end for everybody. No data is deleted, and the space appears again
       if it returns.

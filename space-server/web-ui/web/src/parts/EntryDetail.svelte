@@ -154,7 +154,7 @@
     </ol>
     {#if mayChange(['take']) || mayChange(['write'])}
       <div class="changes">
-        {#if !isOfJob && may(space, ['take', 'write'], 6) && ['', 'delayed', 'dead'].includes(line.keeping)}
+        {#if !isOfJob && may(space, ['take', 'write']) && ['', 'delayed', 'dead'].includes(line.keeping)}
           <button class="btn" onclick={() => edit(false)}>Edit…</button>
         {/if}
         {#if mayChange(['write'])}

@@ -51,7 +51,7 @@
     <Revive {space} {groups} className={line.className} what="{line.name} {line.entry}" {done} />
   {:else if line.keeping === 'delayed'}
     <span class="dim">Ready in {time(Math.max(0, line.until - now))}.</span>
-    {#if line.reason && !line.className.startsWith('org.gridspace.bookkeeping.') && may(space, ['take'], 8)}
+    {#if line.reason && !line.className.startsWith('org.gridspace.bookkeeping.') && may(space, ['take'])}
       {const [what, path, body] = $derived([
         `${line.name} ${line.entry}`,
         of(space, `/entries/${line.entry}`),

@@ -10,7 +10,7 @@
   let { space, queue }: { space: string; queue: Queue | undefined } = $props();
 </script>
 
-{#if queue && !queue.data && may(space, ['take'], 7)}
+{#if queue && !queue.data && may(space, ['take'])}
   {#if countOf(queue, 'retrying') > 0}
     <Action
       label="Retry all now"

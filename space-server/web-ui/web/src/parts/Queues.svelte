@@ -43,7 +43,7 @@
           {each.leftMillis > 0 ? `next in ${time(each.leftMillis)}` : 'due'}
           <span class="dim">· {moment(each.dueMillis)}</span>
         </span>
-        {#if oldMillis === 0 && (each.leftMillis > 0 || each.failure) && may(space, ['take', 'write'], 8)}
+        {#if oldMillis === 0 && (each.leftMillis > 0 || each.failure) && may(space, ['take', 'write'])}
           <Action
             label="Run now"
             question="Run the schedule “{each.name}” now?"

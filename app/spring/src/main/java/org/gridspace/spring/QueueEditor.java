@@ -98,8 +98,7 @@ final class QueueEditor {
     long changeClass(String action, String className) {
         requireQueue(className);
         return switch (action) {
-            case "retry" ->
-                SpaceClients.retry(SpaceClients.typed(client), className).orElse(0) + revive(className, false);
+            case "retry" -> SpaceClients.retry(SpaceClients.typed(client), className) + revive(className, false);
             case "remove-dead" -> revive(className, true);
             case "pause" -> throttle(className, Throttle.Kind.PAUSE);
             case "resume" -> throttle(className, Throttle.Kind.RESUME);

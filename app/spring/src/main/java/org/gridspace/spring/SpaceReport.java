@@ -12,7 +12,6 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
@@ -29,20 +28,11 @@ record SpaceReport(SpaceAccount account, List<Due> schedules, List<Answer.Thrott
     /** @param lateMillis the time for which the schedule has been due without writing its entry, or 0 */
     record Due(String name, String times, long dueMillis, long lateMillis) {}
 
-    /**
-     * Asks the space, and blocks until it has answered.
-     *
-     * @throws RequestDenied if a host of the space is too old
-     */
+    /** Asks the space, and blocks until it has answered. */
     static SpaceReport read(SpaceClient client) {
-        SpaceAccount account = SpaceAccount.read(client)
-                .join()
-                .orElseThrow(() -> new RequestDenied(
-                        "a host of the space runs a release that cannot account for its queues; upgrade all its hosts first",
-                        null));
         Onlooker space = client.onlooker();
         return new SpaceReport(
-                account,
+                SpaceAccount.read(client).join(),
                 schedules(space),
                 space.look(new Question.Flows(), Answer.Flows.class).join().throttles());
     }
@@ -53,8 +43,8 @@ record SpaceReport(SpaceAccount account, List<Due> schedules, List<Answer.Thrott
                 .join()
                 .rows();
         // A schedule can follow its program's clock, so it is not late by the host's clock alone.
-        long ownMillis = System.currentTimeMillis();
-        long nowMillis = Math.min(ownMillis, space.timeOfDayMillis(ownMillis).join());
+        long nowMillis =
+                Math.min(System.currentTimeMillis(), space.timeOfDayMillis().join());
         List<Due> schedules = new ArrayList<>();
         for (Row row : rows) {
             Map<String, ?> fields = fieldsOf(space, row);

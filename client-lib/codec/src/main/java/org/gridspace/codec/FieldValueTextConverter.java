@@ -144,14 +144,9 @@ public final class FieldValueTextConverter {
      * Encodes an enum constant by its name. Unless the enum belongs to the JDK, the result has
      * {@link EnumValues#UNKNOWN_ORDINAL}, which is right for a test of equality but not for a range.
      *
-     * @param spaceVersion the protocol version of the space that compares the result
-     * @throws IllegalArgumentException if that space does not match constants by name, or the JDK's enum lacks the constant
+     * @throws IllegalArgumentException if the JDK's enum lacks the constant
      */
-    public static byte[] constant(String enumClass, String name, int spaceVersion) {
-        if (spaceVersion < EnumValues.MATCHED_BY_NAME_SINCE) {
-            throw new IllegalArgumentException(
-                    "the space cannot find an enum constant by its name until all its hosts are upgraded");
-        }
+    public static byte[] constant(String enumClass, String name) {
         try (var out = new ValueWriter(EncoderSelector::of)) {
             out.writeByte(TypeTag.ENUM);
             out.writeByte(0); // a class name follows

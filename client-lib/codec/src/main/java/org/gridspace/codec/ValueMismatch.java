@@ -81,12 +81,10 @@ public final class ValueMismatch {
                 return otherType(inTemplate, inEntry);
             } else if (EnumValues.isConstant(wanted)
                     && one instanceof Constant asked
-                    && other instanceof Constant has) {
+                    && other instanceof Constant has
+                    && !asked.equals(has)) {
                 return Optional.of(
-                        asked.equals(has)
-                                ? "the constant had another position in its enum when the entry was written, which matters until all hosts of the space are upgraded"
-                                : "the entry uses the enum " + has.className() + ", and the template "
-                                        + asked.className());
+                        "the entry uses the enum " + has.className() + ", and the template " + asked.className());
             }
             return inTemplate
                     .otherEnumVersion(inEntry)

@@ -226,8 +226,7 @@ public interface Grid extends AutoCloseable {
      * @return the shared object
      * @throws IllegalStateException if the program is not woven; the message explains how to start it
      * @throws ClassCastException if the existing object with this name is of another class
-     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached, if it is below feature level 2, or if
-     *     two threads create objects that request each other
+     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached, or if two threads create objects that request each other
      */
     <T extends SharedObject> T share(String name, Class<T> type, Supplier<? extends T> first);
 
@@ -256,7 +255,7 @@ public interface Grid extends AutoCloseable {
      *     unrelated even if they have the same name
      * @return the lock
      * @throws IllegalArgumentException if the name is empty or too long
-     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached, or if it is below feature level 2
+     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached
      */
     GridReadWriteLock readWriteLock(String name);
 
@@ -371,7 +370,7 @@ public interface Grid extends AutoCloseable {
      * @return the same object
      * @throws IllegalArgumentException if the object is not such a result of this grid
      * @throws org.gridspace.task.heap.HeapFailure if the object has been removed, if the space already keeps 5,000
-     *     objects or cannot be reached, or if it is below feature level 6
+     *     objects or cannot be reached
      */
     <T> T keep(T object);
 
@@ -382,7 +381,7 @@ public interface Grid extends AutoCloseable {
      *
      * @param object a result of {@link #map}, {@link #queue}, {@link #atomicLong} or {@link #atomicReference}
      * @throws IllegalArgumentException if the object is not such a result of this grid
-     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached, or if it is below feature level 6
+     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached
      */
     void remove(Object object);
 

@@ -57,10 +57,7 @@ public sealed interface Question {
     record Foresee(Filter filter, boolean takes) implements OfValues {}
 
     /** Asks which entries on disk a hypothetical take or read would move into the heap. Result: {@link Answer.Load}. */
-    record Load(Filter filter, boolean takes) implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 8;
-    }
+    record Load(Filter filter, boolean takes) implements Question {}
 
     /** Lists the client sessions that follow the given one. Result: {@link Answer.Clients}. */
     record Clients(long after) implements Question {}
@@ -78,26 +75,17 @@ public sealed interface Question {
     record Queues() implements Question {}
 
     /** Asks where the entries of each type come from and how they end. Result: {@link Answer.Flows}. */
-    record Flows() implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 7;
-    }
+    record Flows() implements Question {}
 
     /**
      * Asks who else consumes the class of a type, in any version. Needs the right {@code take}. Result: {@link Answer.Consumption}.
      *
      * @param slots the number of handlers that the asking consumer can run at once, or 0; {@link Flows} reports it
      */
-    record Consumption(int type, int slots) implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 7;
-    }
+    record Consumption(int type, int slots) implements Question {}
 
     /** Asks what the entries of each class wait for, and whether the space is full. Result: {@link Answer.Accounts}. */
-    record Accounts() implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 8;
-    }
+    record Accounts() implements Question {}
 
     /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
     record Dead(int type, long after) implements Question {}
@@ -120,23 +108,14 @@ public sealed interface Question {
     }
 
     /** Requests the figures from which to tell when the space will be full. Result: {@link Answer.Room}. */
-    record Room() implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 8;
-    }
+    record Room() implements Question {}
 
     /** Requests the time of the space's clock. This query needs no right. Result: {@link Answer.Time}. */
-    record Time() implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 4;
-    }
+    record Time() implements Question {}
 
     /**
      * Requests the space's time of day, which is the leader's wall clock without a step that has not lasted yet. This
      * query needs no right. Result: {@link Answer.Time}, in milliseconds since the epoch.
      */
-    record TimeOfDay() implements Question {
-        /** The first protocol version with this query. */
-        public static final int SINCE_VERSION = 8;
-    }
+    record TimeOfDay() implements Question {}
 }

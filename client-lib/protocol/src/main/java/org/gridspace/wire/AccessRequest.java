@@ -7,11 +7,6 @@ package org.gridspace.wire;
  */
 public record AccessRequest(long sequence, String text) implements Request {
     @Override
-    public int since() {
-        return 3;
-    }
-
-    @Override
     public <R> R accept(RequestVisitor<R> visitor) {
         return visitor.access(this);
     }

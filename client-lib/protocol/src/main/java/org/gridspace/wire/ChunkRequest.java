@@ -9,11 +9,6 @@ import org.gridspace.vocabulary.ChunkHash;
  * answered in order.
  */
 public sealed interface ChunkRequest extends Request {
-    @Override
-    default int since() {
-        return 2;
-    }
-
     /**
      * Asks which of the given chunks are missing, and retains the others for some time. Reply:
      * {@link Reply.ChunksMissing}.
@@ -52,17 +47,9 @@ public sealed interface ChunkRequest extends Request {
      * sent all of them within the last {@code minAgeMillis}.
      */
     record GetAny(long sequence, List<ChunkHash> names, long minAgeMillis) implements ChunkRequest {
-        /** The first protocol version that has this request. */
-        public static final int SINCE = 4;
-
         /** Copies the list. */
         public GetAny {
             names = List.copyOf(names);
-        }
-
-        @Override
-        public int since() {
-            return SINCE;
         }
 
         @Override

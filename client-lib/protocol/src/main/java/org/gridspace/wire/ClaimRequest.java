@@ -62,11 +62,6 @@ public sealed interface ClaimRequest extends Operation {
 
         @Override
         public int since() {
-            return since(groupField, groupLimit);
-        }
-
-        /** Returns the first protocol version with claims that have these groups. */
-        public static int since(int groupField, int groupLimit) {
             return groupField == NO_GROUPS ? SINCE : groupLimit == 1 ? CONDITIONS_SINCE : GROUP_LIMIT_SINCE;
         }
 

@@ -24,14 +24,7 @@ public enum CloseReason {
     /** An administrator has destroyed the space, and its sessions end with it. */
     DESTROYED;
 
-    private static final int DESTROYED_SINCE = 8;
-
     private static final CloseReason[] ALL = values();
-
-    /** Returns the closest reason that a client of the given protocol version knows. */
-    public CloseReason forVersion(int version) {
-        return this == DESTROYED && version < DESTROYED_SINCE ? SESSIONS_END : this;
-    }
 
     /** Returns the code that is sent over the wire. */
     int code() {

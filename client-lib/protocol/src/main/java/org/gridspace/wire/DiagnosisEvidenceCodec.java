@@ -8,7 +8,7 @@ import org.gridspace.insight.Cell;
 /**
  * Encodes the evidence ({@link Answer.Proof}) for a diagnosis of why a request is blocked. The evidence is sent as
  * extra elements of the list of findings: one for each {@link Answer.Occurrence} and one for the rest of the evidence.
- * Older clients read one finding per condition and ignore the rest. Stateless.
+ * Stateless.
  */
 final class DiagnosisEvidenceCodec {
     private static final int WHOLE = 1;

@@ -25,11 +25,6 @@ public sealed interface HeapRequest extends Operation {
             return step.holder() == 0 ? HeapRequest.super.since() : HOLDERS_SINCE;
         }
 
-        /** Returns this request in a form that the given protocol version supports. */
-        public Sync in(int version) {
-            return version < since() ? new Sync(sequence, step.of(0)) : this;
-        }
-
         @Override
         public long timeoutMillis() {
             HeapStep.Wait then = step.then();

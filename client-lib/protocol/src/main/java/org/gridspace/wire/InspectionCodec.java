@@ -18,8 +18,8 @@ final class InspectionCodec {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int MAX_LIST_SIZE = 4096;
 
-    /** Added to the kind of a result that has the {@linkplain Reply.Told#extended() extended} encoding. */
-    private static final int EXTENDED = 0x40;
+    /** Added to the kind of each result. */
+    static final int RESULT = 0x40;
 
     private static final Filter.Comparison[] COMPARISONS = Filter.Comparison.values();
     private static final Row.Keeping[] KEEPINGS = Row.Keeping.values();
@@ -36,21 +36,6 @@ final class InspectionCodec {
     @FunctionalInterface
     interface ElementReader<T> {
         T get(WireReader in) throws WireFormatException;
-    }
-
-    /** Returns the first protocol version with a query. */
-    static int since(Question question) {
-        return switch (question) {
-            case Question.Queues _, Question.Dead _, Question.History _ -> ClaimRequest.SINCE;
-            case Question.Consumption _ -> Question.Consumption.SINCE_VERSION;
-            case Question.Flows _, Question.Deaths _ -> Question.Flows.SINCE_VERSION;
-            case Question.Accounts _ -> Question.Accounts.SINCE_VERSION;
-            case Question.Load _ -> Question.Load.SINCE_VERSION;
-            case Question.TimeOfDay _ -> Question.TimeOfDay.SINCE_VERSION;
-            case Question.Room _ -> Question.Room.SINCE_VERSION;
-            case Question.Time _ -> Question.Time.SINCE_VERSION;
-            default -> 2;
-        };
     }
 
     static void write(Question question, WireWriter out) {
@@ -159,79 +144,75 @@ final class InspectionCodec {
 
     static void write(Reply.Told reply, WireWriter out) {
         Answer answer = reply.answer();
-        boolean extended = reply.extended();
-        int encoding = extended ? EXTENDED : 0;
         if (answer instanceof Answer.Figures figures) {
-            out.u8(encoding + 1);
-            figures(figures, extended, out);
+            out.u8(RESULT + 1);
+            figures(figures, out);
         } else if (answer instanceof Answer.Page page) {
-            out.u8(encoding + 2);
-            rows(page.rows(), extended, out);
+            out.u8(RESULT + 2);
+            rows(page.rows(), out);
             out.number(page.reached());
             flag(page.end(), out);
         } else if (answer instanceof Answer.FieldChunk chunk) {
-            out.u8(encoding + 3);
+            out.u8(RESULT + 3);
             out.bytes(chunk.bytes());
         } else if (answer instanceof Answer.Waiting waiting) {
-            out.u8(encoding + 4);
+            out.u8(RESULT + 4);
             list(waiting.waits(), InspectionCodec::waits, out);
             flag(waiting.end(), out);
         } else if (answer instanceof Answer.Gone) {
-            out.u8(encoding + 5);
+            out.u8(RESULT + 5);
         } else if (answer instanceof Answer.Explanation explanation) {
-            out.u8(encoding + 6);
-            explanation(explanation, extended, out);
+            out.u8(RESULT + 6);
+            explanation(explanation, out);
         } else if (answer instanceof Answer.Clients clients) {
-            out.u8(encoding + 7);
+            out.u8(RESULT + 7);
             list(clients.clients(), InspectionCodec::client, out);
             flag(clients.end(), out);
         } else if (answer instanceof Answer.Transactions transactions) {
-            out.u8(encoding + 8);
+            out.u8(RESULT + 8);
             list(transactions.transactions(), InspectionCodec::transaction, out);
             flag(transactions.end(), out);
         } else if (answer instanceof Answer.Locks locks) {
-            out.u8(encoding + 9);
+            out.u8(RESULT + 9);
             list(locks.locks(), InspectionCodec::lock, out);
             flag(locks.end(), out);
         } else if (answer instanceof Answer.Heaps heaps) {
-            out.u8(encoding + 10);
+            out.u8(RESULT + 10);
             out.number(heaps.count());
             out.number(heaps.bytes());
             list(heaps.first(), InspectionCodec::heap, out);
         } else if (answer instanceof Answer.History history) {
-            out.u8(encoding + 12);
+            out.u8(RESULT + 12);
             StoryCodec.write(history, out);
         } else if (answer instanceof Answer.Time time) {
-            out.u8(encoding + 11);
+            out.u8(RESULT + 11);
             out.number(time.nowMillis());
         } else if (answer instanceof Answer.Load load) {
-            out.u8(encoding + 13);
+            out.u8(RESULT + 13);
             out.string(load.fields());
             out.number(load.bytes());
             flag(load.isRefused(), out);
         } else if (answer instanceof Answer.Room room) {
-            out.u8(encoding + 16);
+            out.u8(RESULT + 16);
             out.number(room.stored());
             out.number(room.diskReserve());
         } else {
-            QueueCodec.write(answer, encoding, out);
+            QueueCodec.write(answer, out);
         }
     }
 
     static Reply.Told readReply(long sequence, WireReader in) throws WireFormatException {
-        int kind = in.u8();
-        boolean extended = (kind & EXTENDED) != 0;
-        return new Reply.Told(sequence, answer(kind & ~EXTENDED, extended, in), extended);
+        return new Reply.Told(sequence, answer(in.u8() - RESULT, in));
     }
 
-    private static Answer answer(int kind, boolean extended, WireReader in) throws WireFormatException {
+    private static Answer answer(int kind, WireReader in) throws WireFormatException {
         return switch (kind) {
-            case 1 -> figures(extended, in);
-            case 2 -> new Answer.Page(rows(extended, in), in.number(), flag(in));
+            case 1 -> figures(in);
+            case 2 -> new Answer.Page(rows(in), in.number(), flag(in));
             case 3 -> new Answer.FieldChunk(in.bytes(CHUNK_BYTES, "field size"));
             case 4 -> new Answer.Waiting(list(in, InspectionCodec::waits), flag(in));
             case 5 -> new Answer.Gone();
-            case 6 -> explanation(extended, in);
+            case 6 -> explanation(in);
             case 7 -> new Answer.Clients(list(in, InspectionCodec::client), flag(in));
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
@@ -276,7 +257,7 @@ final class InspectionCodec {
         return new Filter(className, tests);
     }
 
-    private static void figures(Answer.Figures figures, boolean extended, WireWriter out) {
+    private static void figures(Answer.Figures figures, WireWriter out) {
         out.number(figures.nowMillis());
         out.number(figures.sinceMillis());
         out.number(figures.lastEntry());
@@ -288,10 +269,10 @@ final class InspectionCodec {
         out.number(figures.waits());
         out.number(figures.transactions());
         out.number(figures.locks());
-        list(figures.types(), (type, to) -> type(type, extended, to), out);
+        list(figures.types(), InspectionCodec::type, out);
     }
 
-    private static Answer.Figures figures(boolean extended, WireReader in) throws WireFormatException {
+    private static Answer.Figures figures(WireReader in) throws WireFormatException {
         return new Answer.Figures(
                 in.number(),
                 in.number(),
@@ -304,10 +285,10 @@ final class InspectionCodec {
                 count(in),
                 count(in),
                 count(in),
-                list(in, from -> type(extended, from)));
+                list(in, InspectionCodec::type));
     }
 
-    private static void type(Answer.TypeFigures type, boolean extended, WireWriter out) {
+    private static void type(Answer.TypeFigures type, WireWriter out) {
         out.number(type.type());
         out.number(type.entries());
         out.number(type.held());
@@ -315,13 +296,11 @@ final class InspectionCodec {
         out.number(type.written());
         out.number(type.taken());
         out.number(type.read());
-        if (extended) {
-            out.number(type.delayed());
-            out.number(type.dead());
-        }
+        out.number(type.delayed());
+        out.number(type.dead());
     }
 
-    private static Answer.TypeFigures type(boolean extended, WireReader in) throws WireFormatException {
+    private static Answer.TypeFigures type(WireReader in) throws WireFormatException {
         return new Answer.TypeFigures(
                 count(in),
                 in.number(),
@@ -330,8 +309,8 @@ final class InspectionCodec {
                 in.number(),
                 in.number(),
                 in.number(),
-                extended ? in.number() : 0,
-                extended ? in.number() : 0);
+                in.number(),
+                in.number());
     }
 
     static void cell(Cell cell, WireWriter out) {
@@ -347,35 +326,32 @@ final class InspectionCodec {
         return flag(in) ? new Cell(count(in), in.bytes(WireLimits.ENTRY_BYTES, "value size")) : Cell.NULL;
     }
 
-    private static void rows(List<Row> rows, boolean extended, WireWriter out) {
-        list(rows, (row, to) -> row(row, extended, to), out);
+    private static void rows(List<Row> rows, WireWriter out) {
+        list(rows, InspectionCodec::row, out);
     }
 
-    private static List<Row> rows(boolean extended, WireReader in) throws WireFormatException {
-        return list(in, from -> row(extended, from));
+    private static List<Row> rows(WireReader in) throws WireFormatException {
+        return list(in, InspectionCodec::row);
     }
 
-    private static void row(Row row, boolean extended, WireWriter out) {
+    private static void row(Row row, WireWriter out) {
         out.number(row.entry());
         out.number(row.type());
         list(row.cells(), InspectionCodec::cell, out);
         out.number(row.writtenMillis());
         out.number(row.expiresMillis());
         Row.Hold hold = row.hold();
-        boolean isAbsent = hold.keeping() == Row.Keeping.DELAYED || hold.keeping() == Row.Keeping.DEAD;
-        out.constant(isAbsent && !extended ? Row.Keeping.TAKEN : hold.keeping());
+        out.constant(hold.keeping());
         if (hold.keeping() != Row.Keeping.FREE) {
             out.number(hold.transaction());
             out.number(hold.client());
             out.number(hold.untilMillis());
-            if (extended) {
-                out.number(hold.attempts());
-                out.string(hold.reason());
-            }
+            out.number(hold.attempts());
+            out.string(hold.reason());
         }
     }
 
-    private static Row row(boolean extended, WireReader in) throws WireFormatException {
+    private static Row row(WireReader in) throws WireFormatException {
         long entry = in.number();
         int type = count(in);
         List<Cell> cells = list(in, InspectionCodec::cell);
@@ -393,8 +369,8 @@ final class InspectionCodec {
                         in.number(),
                         in.number(),
                         in.number(),
-                        extended ? count(in) : 0,
-                        extended ? in.string(RequestLimits.REASON_CHARS, "reason") : "");
+                        count(in),
+                        in.string(RequestLimits.REASON_CHARS, "reason"));
         return new Row(entry, type, cells, written, expires, hold);
     }
 
@@ -439,37 +415,35 @@ final class InspectionCodec {
         return new Answer.Demand(name(in), comparison(in), cell(in));
     }
 
-    private static void explanation(Answer.Explanation explanation, boolean extended, WireWriter out) {
+    private static void explanation(Answer.Explanation explanation, WireWriter out) {
         waits(explanation.asked(), out);
         out.number(explanation.looked());
         out.number(explanation.there());
-        rows(explanation.fitting(), extended, out);
+        rows(explanation.fitting(), out);
         out.number(explanation.fits());
         list(DiagnosisEvidenceCodec.findings(explanation), InspectionCodec::finding, out);
-        rows(explanation.nearest(), extended, out);
+        rows(explanation.nearest(), out);
         out.number(explanation.misses());
-        list(explanation.classes(), (type, to) -> type(type, extended, to), out);
+        list(explanation.classes(), InspectionCodec::type, out);
         out.number(explanation.before());
-        if (extended) {
-            out.number(explanation.proof().delayed());
-            out.number(explanation.proof().dead());
-        }
+        out.number(explanation.proof().delayed());
+        out.number(explanation.proof().dead());
     }
 
-    private static Answer.Explanation explanation(boolean extended, WireReader in) throws WireFormatException {
+    private static Answer.Explanation explanation(WireReader in) throws WireFormatException {
         var read = new Answer.Explanation(
                 waits(in),
                 in.number(),
                 in.number(),
-                rows(extended, in),
+                rows(in),
                 in.number(),
                 list(in, InspectionCodec::finding),
-                rows(extended, in),
+                rows(in),
                 count(in),
-                list(in, from -> type(extended, from)),
+                list(in, InspectionCodec::type),
                 count(in),
                 Answer.Proof.NONE);
-        return DiagnosisEvidenceCodec.explanation(read, extended ? in.number() : 0, extended ? in.number() : 0);
+        return DiagnosisEvidenceCodec.explanation(read, in.number(), in.number());
     }
 
     private static void finding(Answer.Finding finding, WireWriter out) {

@@ -31,25 +31,24 @@ final class QueueCodec {
         }
     }
 
-    /** @param encoding is added to the kind of the result */
-    static void write(Answer answer, int encoding, WireWriter out) {
+    static void write(Answer answer, WireWriter out) {
         if (answer instanceof Answer.Queues queues) {
-            out.u8(encoding + 20);
+            out.u8(InspectionCodec.RESULT + 20);
             write(queues, out);
         } else if (answer instanceof Answer.Dead dead) {
-            out.u8(encoding + 21);
+            out.u8(InspectionCodec.RESULT + 21);
             write(dead, out);
         } else if (answer instanceof Answer.Consumption consumption) {
-            out.u8(encoding + 22);
+            out.u8(InspectionCodec.RESULT + 22);
             write(consumption, out);
         } else if (answer instanceof Answer.Flows flows) {
-            out.u8(encoding + 23);
+            out.u8(InspectionCodec.RESULT + 23);
             FlowCodec.write(flows, out);
         } else if (answer instanceof Answer.Deaths deaths) {
-            out.u8(encoding + 24);
+            out.u8(InspectionCodec.RESULT + 24);
             write(deaths, out);
         } else if (answer instanceof Answer.Accounts accounts) {
-            out.u8(encoding + 25);
+            out.u8(InspectionCodec.RESULT + 25);
             AccountCodec.write(accounts, out);
         }
     }

@@ -83,13 +83,8 @@ public sealed interface Reply {
         }
     }
 
-    /**
-     * Returns the result of an inspection query.
-     *
-     * @param extended whether the encoding tells delayed and dead entries from taken ones. Only clients that have
-     *     announced protocol version {@value ClaimRequest#SINCE} can read that encoding
-     */
-    record Told(long sequence, Answer answer, boolean extended) implements Reply {
+    /** Returns the result of an inspection query. */
+    record Told(long sequence, Answer answer) implements Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.told(this);

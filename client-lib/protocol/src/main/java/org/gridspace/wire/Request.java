@@ -32,7 +32,10 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
     /** Calls the visitor's method for this message. */
     <R> R accept(RequestVisitor<R> visitor);
 
-    /** Returns the first protocol version with this request. A sender must check that the space supports it. */
+    /**
+     * Returns the first protocol version with this request. A sender must check a version above
+     * {@link WireLimits#OLDEST_VERSION}. Lower ones are given only for an {@link Operation}, whose format in the log depends on them.
+     */
     default int since() {
         return WireLimits.FIRST_VERSION;
     }
@@ -92,11 +95,6 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
 
     /** Closes the session and returns its unacknowledged takes to the space. Reply: {@link Reply.Done}. */
     record AbandonSession(long sequence) implements Plain {
-        @Override
-        public int since() {
-            return 2;
-        }
-
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.abandonSession(this);
@@ -174,11 +172,6 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
     /** Sets the client name that inspection tools show. Reply: {@link Reply.Done}. */
     record Introduce(long sequence, String name) implements Plain {
         @Override
-        public int since() {
-            return 2;
-        }
-
-        @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.introduce(this);
         }
@@ -186,11 +179,6 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
 
     /** Runs a read-only inspection query. Reply: {@link Reply.Told}. */
     record Ask(long sequence, Question question) implements Plain {
-        @Override
-        public int since() {
-            return InspectionCodec.since(question);
-        }
-
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.ask(this);
@@ -202,11 +190,6 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
      * its number in {@link org.gridspace.insight.Answer.Wait}. Reply: {@link Reply.Done}.
      */
     record CutShort(long sequence, boolean waits, long number) implements Plain {
-        @Override
-        public int since() {
-            return 2;
-        }
-
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.cutShort(this);

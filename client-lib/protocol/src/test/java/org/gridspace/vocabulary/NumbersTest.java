@@ -3,7 +3,6 @@ package org.gridspace.vocabulary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gridspace.wire.ClaimRequest;
-import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.LeaseKind;
 import org.junit.jupiter.api.Test;
 
@@ -46,12 +45,6 @@ class NumbersTest {
                         ClaimRequest.EndDelay.Kind.RETRY,
                         ClaimRequest.EndDelay.Kind.ADVANCE,
                         ClaimRequest.EndDelay.Kind.GIVE_UP);
-    }
-
-    @Test
-    void closeReasonOfADestroyedSpace_forAnOlderClient_isOneThatItKnows() {
-        assertThat(CloseReason.DESTROYED.forVersion(7)).isEqualTo(CloseReason.SESSIONS_END);
-        assertThat(CloseReason.DESTROYED.forVersion(8).ordinal()).isEqualTo(7);
     }
 
     @Test

@@ -176,18 +176,17 @@ class InspectionCodecTest {
     @ParameterizedTest
     @MethodSource("answers")
     void answer_writtenAndRead_isTheSame(Answer answer) throws Exception {
-        assertThat(sent(answer, false)).usingRecursiveComparison().isEqualTo(answer);
-        assertThat(sent(answer, true)).usingRecursiveComparison().isEqualTo(answer);
+        assertThat(sent(answer)).usingRecursiveComparison().isEqualTo(answer);
     }
 
-    private static byte[] encoded(Answer answer, boolean extended) {
+    private static byte[] encoded(Answer answer) {
         var out = new WireWriter(64);
-        InspectionCodec.write(new Reply.Told(1, answer, extended), out);
+        InspectionCodec.write(new Reply.Told(1, answer), out);
         return out.toByteArray();
     }
 
-    private static Answer sent(Answer answer, boolean extended) throws WireFormatException {
-        byte[] bytes = encoded(answer, extended);
+    private static Answer sent(Answer answer) throws WireFormatException {
+        byte[] bytes = encoded(answer);
         return InspectionCodec.readReply(1, new WireReader(bytes, 0, bytes.length))
                 .answer();
     }
@@ -206,19 +205,14 @@ class InspectionCodecTest {
     }
 
     @Test
-    void answer_withDelayedAndDeadEntries_showsThemAsTakenOnlyToOlderClients() throws Exception {
+    void answer_withDelayedAndDeadEntries_isTheSame() throws Exception {
         List<Answer> actual = answersWith(
                 new Row.Hold(Row.Keeping.DELAYED, 0, 0, 70_000, 1, "no stock"),
                 new Row.Hold(Row.Keeping.DEAD, 0, 0, Long.MAX_VALUE, 5, "bad address"),
                 2);
-        List<Answer> asTaken = answersWith(
-                new Row.Hold(Row.Keeping.TAKEN, 0, 0, 70_000),
-                new Row.Hold(Row.Keeping.TAKEN, 0, 0, Long.MAX_VALUE),
-                0);
 
-        for (int i = 0; i < actual.size(); i++) {
-            assertThat(sent(actual.get(i), true)).usingRecursiveComparison().isEqualTo(actual.get(i));
-            assertThat(sent(actual.get(i), false)).usingRecursiveComparison().isEqualTo(asTaken.get(i));
+        for (Answer answer : actual) {
+            assertThat(sent(answer)).usingRecursiveComparison().isEqualTo(answer);
         }
     }
 

@@ -222,7 +222,7 @@ final class Samples {
     static Map<String, Reply> repliesSince2() {
         Map<String, Reply> all = new LinkedHashMap<>();
         add(all, new Reply.Inherited(32, new long[] {6, 300}));
-        add(all, new Reply.Told(35, new Answer.Page(List.of(), 12, true), false));
+        add(all, new Reply.Told(35, new Answer.Page(List.of(), 12, true)));
         add(all, new Reply.Version(0, 2));
         add(all, new Reply.ChunksMissing(37, List.of(CHUNK)));
         add(all, new Reply.ChunkIs(39, FIELDS));

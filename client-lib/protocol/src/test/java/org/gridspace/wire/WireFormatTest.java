@@ -20,7 +20,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
-import org.gridspace.vocabulary.heap.HeapStep;
 import org.junit.jupiter.api.Test;
 
 class WireFormatTest {
@@ -157,7 +156,9 @@ class WireFormatTest {
         Map<String, String> actual = new LinkedHashMap<>();
         Samples.requestsSince8().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
         assertThat(lines(actual)).isEqualTo(golden("golden-v8.txt"));
-        assertThat(Samples.requestsSince8().values()).allMatch(request -> request.since() == 8);
+        assertThat(Samples.requestsSince8().values())
+                .filteredOn(Operation.class::isInstance)
+                .allMatch(request -> request.since() == 8);
     }
 
     @Test
@@ -176,18 +177,6 @@ class WireFormatTest {
         assertThatThrownBy(() -> RequestCodec.read(body(bytes)))
                 .isInstanceOf(WireFormatException.class)
                 .hasMessageContaining("renewals");
-    }
-
-    @Test
-    void stepOfAHolder_forAnEarlierSpace_hasNothingThatThisDoesNotKnow() {
-        for (Request request : Samples.requestsSince3().values()) {
-            if (!(request instanceof HeapRequest.Sync sync)) {
-                continue;
-            }
-            assertThat(sync.in(3)).isEqualTo(sync);
-            assertThat(sync.in(2).since()).isEqualTo(2);
-            assertThat(sync.in(2).step().then()).isEqualTo(new HeapStep.Nothing());
-        }
     }
 
     private static String lines(Map<String, String> messages) {

@@ -6,10 +6,8 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -25,7 +23,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.EntryUnusable;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.EntryCounts;
@@ -39,14 +36,6 @@ import org.gridspace.wire.Request;
 
 /** Implements the methods of {@link TypedSpace} for single claims, conditional writes, and delayed and dead entries. Immutable. */
 final class ClaimOperations {
-    /** Says why a space below feature level 6 refuses these operations. */
-    static final String NEEDS_UPGRADE =
-            "a host of the space runs a release without claims, delayed entries and dead entries";
-
-    /** Says the same of a space below feature level 7. */
-    static final String NEEDS_CONDITIONS =
-            "a host of the space runs a release without Write, remove, count, oneAtATime, limit, pause and schedule";
-
     private final RemoteSpace space;
 
     /** @throws IllegalStateException if the view belongs to a transaction */
@@ -64,7 +53,7 @@ final class ClaimOperations {
         return space;
     }
 
-    /** Returns the client's session once it is open, because only then is the version of the space known. */
+    /** Returns the client's session once it is open, and throws if it cannot be opened. */
     static Session open(SpaceClient client) {
         Session session = client.session();
         if (!session.isConnected()) {
@@ -82,33 +71,7 @@ final class ClaimOperations {
     }
 
     private Session session() {
-        return session(client());
-    }
-
-    /** Returns the client's session, provided that the space supports these operations. */
-    static Session session(SpaceClient client) {
-        Session session = open(client);
-        if (session.version() < ClaimRequest.SINCE) {
-            throw new RequestDenied(NEEDS_UPGRADE + "; upgrade all its hosts first", null);
-        }
-        return session;
-    }
-
-    /** Returns why a space whose version is below {@link Query#claimVersion} refuses the claims of a query. */
-    static String upgradeNeededBy(Query<?> query) {
-        return switch (query.claimVersion()) {
-            case ClaimRequest.SINCE -> NEEDS_UPGRADE;
-            case ClaimRequest.CONDITIONS_SINCE -> NEEDS_CONDITIONS;
-            default -> "a host of the space runs a release without atATime";
-        };
-    }
-
-    private Session sessionFor(Query<?> query) {
-        Session session = open(client());
-        if (session.version() < query.claimVersion()) {
-            throw new RequestDenied(upgradeNeededBy(query) + "; upgrade all its hosts first", null);
-        }
-        return session;
+        return open(client());
     }
 
     <T> Optional<Claim<T>> claim(Query<T> query, Retry retry, Duration timeout) throws InterruptedException {
@@ -121,7 +84,7 @@ final class ClaimOperations {
                         0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - startNanos))) {
             RemoteTypedSpace.requireUninterrupted();
             Optional<SessionClaim<T>> found = RemoteTypedSpace.await(
-                            new ClaimCall<>(sessionFor(query), space.guards(), query, retry, left, 1, 0)
+                            new ClaimCall<>(session(), space.guards(), query, retry, left, 1, 0)
                                     .awaited()
                                     .start())
                     .map(claims -> claims.get(0));
@@ -166,32 +129,20 @@ final class ClaimOperations {
                         written.entryId(), JiniDurations.expiration(sent, written.leaseMillis()), space.guards()));
     }
 
-    static RequestDenied needsConditions() {
-        return new RequestDenied(NEEDS_CONDITIONS + "; upgrade all its hosts first", null);
-    }
-
-    private Session sessionWithConditions() {
-        Session session = open(client());
-        if (session.version() < ClaimRequest.CONDITIONS_SINCE) {
-            throw needsConditions();
-        }
-        return session;
-    }
-
     List<Boolean> writeAll(Collection<Write> writes) {
         if (writes.isEmpty()) {
             return List.of();
         }
         var request = new WriteCall(writes);
         MemoryOrder.release();
-        Session session = sessionWithConditions();
+        Session session = session();
         var call = new SimpleCall<>(Reply.Committed.class, (Reply.Committed written, long sent) -> written.entryIds());
         long[] ids = RemoteTypedSpace.await(request.send(session, 0, space.guards(), call.awaitedIn(session)));
         return LongStream.of(ids).mapToObj(id -> id != 0).toList();
     }
 
     Counts count(Query<?> query) {
-        Session session = sessionWithConditions();
+        Session session = session();
         PackedTemplate template = query.template().unordered();
         EntryCounts counts = call(
                 session,
@@ -222,7 +173,7 @@ final class ClaimOperations {
     }
 
     void throttle(String className, ClaimRequest.Throttle.Kind kind, int claims, long periodMillis) {
-        Session session = sessionWithConditions();
+        Session session = session();
         RemoteTypedSpace.await(SimpleCall.withoutResult(Reply.Done.class)
                 .awaitedIn(session)
                 .send(
@@ -235,7 +186,7 @@ final class ClaimOperations {
     }
 
     long remove(Query<?> query) {
-        return inSteps(query, this::sessionWithConditions, ClaimRequest.Remove::new);
+        return inSteps(query, ClaimRequest.Remove::new);
     }
 
     <T> Stream<DeadEntry<T>> dead(Query<T> query) {
@@ -264,21 +215,8 @@ final class ClaimOperations {
     long revive(Query<?> query, boolean removes) {
         return inSteps(
                 query,
-                this::session,
                 (sequence, template, after) ->
                         new ClaimRequest.Revive(sequence, template, after, Long.MAX_VALUE, removes));
-    }
-
-    /** Returns the client's session, provided that the space can end the delays of selected entries. */
-    static Session sessionWithEndDelay(SpaceClient client) {
-        Session session = open(client);
-        if (session.version() < EndDelay.SINCE) {
-            throw new RequestDenied(
-                    "a host of the space runs a release that cannot retry selected entries, give up on them or run a"
-                            + " schedule early; upgrade all its hosts first",
-                    null);
-        }
-        return session;
     }
 
     /** Ends the delays of the matching entries, and returns their number. An entry that fails again meanwhile counts once. */
@@ -289,17 +227,12 @@ final class ClaimOperations {
     private long endDelays(Query<?> query, EndDelay.Kind kind, UnaryOperator<Template> narrowing) {
         return inSteps(
                 query,
-                () -> sessionWithEndDelay(client()),
                 (sequence, template, after) ->
                         new EndDelay(sequence, narrowing.apply(template), after, Long.MAX_VALUE, kind));
     }
 
     /** Asks for each version of the class separately, because a template reaches only a limited number of versions. */
-    OptionalLong retry(String className) {
-        if (sessionWithConditions().version() < EndDelay.SINCE) {
-            throttle(className, ClaimRequest.Throttle.Kind.RETRY, 0, 0);
-            return OptionalLong.empty();
-        }
+    long retry(String className) {
         Set<EntryType> versions = new LinkedHashSet<>();
         for (TypeCount each : RemoteTypedSpace.await(client().census())) {
             List<EntryType.Level> levels = each.type().levels();
@@ -316,7 +249,7 @@ final class ClaimOperations {
                     EndDelay.Kind.RETRY,
                     template -> new Template(template.typeIdWithoutFlags(), template.fields()));
         }
-        return OptionalLong.of(count);
+        return count;
     }
 
     /** Creates a request that changes the next matches after an entry. */
@@ -326,12 +259,12 @@ final class ClaimOperations {
     }
 
     /** Repeats a request until it has covered all matches, and returns their number. */
-    private long inSteps(Query<?> query, Supplier<Session> sessions, Step step) {
+    private long inSteps(Query<?> query, Step step) {
         long count = 0;
         long[] ids = {0};
         do {
             long after = ids[ids.length - 1];
-            Session session = sessions.get();
+            Session session = session();
             ids = call(
                     session,
                     query.template().entry(),

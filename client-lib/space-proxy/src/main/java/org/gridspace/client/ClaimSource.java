@@ -53,19 +53,16 @@ final class ClaimSource<T> {
     Session session() {
         try {
             Session session = ClaimOperations.open(client);
-            if (session.version() >= consumer.query.claimVersion()) {
-                if (session != current) {
-                    space.throttles().repeatIn(space.newest(), consumer.log::tell);
-                    if (isOfNewSpace(session)) {
-                        consumer.options.onNewSpace().run();
-                    }
-                    if (use(session)) {
-                        new StrandedEntries(client, session.version()).report(consumer);
-                    }
+            if (session != current) {
+                space.throttles().repeatIn(space.newest(), consumer.log::tell);
+                if (isOfNewSpace(session)) {
+                    consumer.options.onNewSpace().run();
                 }
-                return session;
+                if (use(session)) {
+                    new StrandedEntries(client, session.version()).report(consumer);
+                }
             }
-            pause("waits for an upgrade: " + ClaimOperations.upgradeNeededBy(consumer.query));
+            return session;
         } catch (GridException e) {
             onClaimFailed(e);
         }
@@ -125,7 +122,7 @@ final class ClaimSource<T> {
     /** Sends a query in the session of the latest claims. The result is empty if that session cannot be asked. */
     CompletableFuture<Optional<Answer.Consumption>> ask(Question.Consumption question) {
         Session session = current;
-        if (session == null || !session.isConnected() || session.version() < Question.Consumption.SINCE_VERSION) {
+        if (session == null || !session.isConnected()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return new SimpleCall<>(

@@ -22,7 +22,6 @@ import org.gridspace.client.session.ReplyFuture;
 import org.gridspace.client.session.Session;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a {@link ConsumerMachine} to the space, and performs the machine's actions on the consumer's threads. Thread-safe. */
@@ -142,8 +141,7 @@ final class ConsumerDriver<T> implements ConsumerEffects {
         @Override
         protected void send(int entries, int ahead, long timeoutMillis, boolean isAwaited) {
             Session session = source.session();
-            // In an older space, a crash would cost each entry that was claimed ahead of a thread an attempt.
-            if (session == null || isOnThreads && entries == 0 && session.version() < ClaimRequest.FREE_AHEAD_SINCE) {
+            if (session == null) {
                 reply = CompletableFuture.completedFuture(Optional.empty());
                 return;
             }

@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.rmi.ConnectException;
 import java.rmi.RemoteException;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.heap.HeapCall;
@@ -23,6 +24,7 @@ import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
 import org.gridspace.wire.heap.HeapReplyTranslator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class HeapCalls implements HeapPort {
-    /** The first protocol version in which spaces have heaps. */
-    private static final int HEAPS_SINCE_VERSION = 2;
-
     private static final String NO_EFFECT_SUFFIX = "; nothing happened";
 
     private final Source source;
@@ -48,12 +47,6 @@ public final class HeapCalls implements HeapPort {
     @FunctionalInterface
     interface Source {
         SpaceClient client() throws RemoteException;
-    }
-
-    /** Creates a request for a given sequence number and protocol version. */
-    @FunctionalInterface
-    private interface RequestFactory {
-        HeapRequest create(long sequence, int version);
     }
 
     HeapCalls(Source source, SharedValues values) {
@@ -157,7 +150,7 @@ public final class HeapCalls implements HeapPort {
         HeapStep asked = step;
         while (true) {
             HeapStep now = asked;
-            Reply reply = sendWithRetry(step, (sequence, version) -> new HeapRequest.Sync(sequence, now).in(version));
+            Reply reply = sendWithRetry(step, sequence -> new HeapRequest.Sync(sequence, now));
             if (!(reply instanceof Reply.Withdrawn)) {
                 return HeapReplyTranslator.news(reply);
             }
@@ -168,7 +161,7 @@ public final class HeapCalls implements HeapPort {
     @Override
     public HeapStretch read(HeapReading reading) {
         return HeapReplyTranslator.stretch(
-                sendWithRetry(null, (sequence, version) -> new HeapRequest.ReadHeap(sequence, reading)));
+                sendWithRetry(null, sequence -> new HeapRequest.ReadHeap(sequence, reading)));
     }
 
     /**
@@ -182,8 +175,8 @@ public final class HeapCalls implements HeapPort {
     public HeapId find(String name, long leaseMillis) {
         Session.Name random = Session.Name.random(client().environment());
         var proposed = new HeapId(random.high(), random.low());
-        return HeapReplyTranslator.heap(sendWithRetry(
-                null, (sequence, version) -> new HeapRequest.FindHeap(sequence, name, proposed, leaseMillis)));
+        return HeapReplyTranslator.heap(
+                sendWithRetry(null, sequence -> new HeapRequest.FindHeap(sequence, name, proposed, leaseMillis)));
     }
 
     /**
@@ -194,16 +187,8 @@ public final class HeapCalls implements HeapPort {
      * @throws HeapFailure if the heap does not exist, or the space refuses the request or cannot be reached
      */
     public long renew(HeapId heap, long leaseMillis) {
-        SpaceClient client = client();
-        if (open(client).version() < HeapRequest.RenewHeap.SINCE) {
-            throw new HeapFailure(
-                    Reason.REFUSED,
-                    "the space " + client.address()
-                            + " cannot keep or remove named objects until all of its hosts run this release",
-                    null);
-        }
         return HeapReplyTranslator.lease(
-                sendWithRetry(null, (sequence, version) -> new HeapRequest.RenewHeap(sequence, heap, leaseMillis)));
+                sendWithRetry(null, sequence -> new HeapRequest.RenewHeap(sequence, heap, leaseMillis)));
     }
 
     @Override
@@ -255,13 +240,13 @@ public final class HeapCalls implements HeapPort {
      * Sends the request until it gets a reply, retrying in a new session when one is lost. {@code step} is null for a
      * request that is safe to repeat.
      */
-    private Reply sendWithRetry(@Nullable HeapStep step, RequestFactory request) {
+    private Reply sendWithRetry(@Nullable HeapStep step, LongFunction<Request> request) {
         while (true) {
             SpaceClient client = client();
             Session session = open(client);
             present = session;
             var call = new HeapCall(session, true);
-            long sequence = session.submit(number -> request.create(number, session.version()), 0, call);
+            long sequence = session.submit(request, 0, call);
             boolean waits = step != null && !(step.then() instanceof HeapStep.Nothing);
             Object outcome = call.outcome(waits ? sequence : 0, step != null && step.then() instanceof HeapStep.Watch);
             if (outcome instanceof Reply reply) {
@@ -313,28 +298,17 @@ public final class HeapCalls implements HeapPort {
         }
     }
 
-    /** Returns the current session, first waiting for it to open if the space's protocol version is not yet known. */
+    /** Returns the current session, first waiting for it to open if it is new. */
     private static Session open(SpaceClient client) {
         if (client.isClosed()) {
             throw unreachable(new ConnectException("the client was closed"));
         }
         Session present = client.session();
-        if (present.version() >= HEAPS_SINCE_VERSION) {
-            return present;
-        }
         try {
-            present = client.opened();
+            return present.wasAttached() ? present : client.opened();
         } catch (ConnectException e) {
             throw unreachable(e);
         }
-        if (present.version() < HEAPS_SINCE_VERSION) {
-            throw new HeapFailure(
-                    Reason.REFUSED,
-                    "the space " + client.address()
-                            + " does not support shared objects until all of its hosts run this release",
-                    null);
-        }
-        return present;
     }
 
     private static HeapFailure unreachable(Exception problem) {

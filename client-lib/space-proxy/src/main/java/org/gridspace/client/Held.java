@@ -72,12 +72,9 @@ public final class Held<E extends Entry> {
                         sequence -> new Request.RenewLease(sequence, LeaseKind.TRANSACTION, transaction, leaseMillis));
     }
 
-    /**
-     * Returns a key that is equal for entries that {@link #renewAll} can renew together: those of one session, if its
-     * space supports the request.
-     */
+    /** Returns a key that is equal for entries that {@link #renewAll} can renew together: those of one session. */
     public Object renewalGroup() {
-        return session.version() >= RenewTransactions.SINCE ? session : this;
+        return session;
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.gridspace.client;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.gridspace.client.session.ReplySink;
@@ -63,10 +62,7 @@ final class MatchCall<T> extends WaitingCall<T> {
     @Override
     void prepare() {
         session.typeIds()
-                .with(
-                        template.entry().type(),
-                        typeId -> send(List.of(template), number -> request(number, typeId)),
-                        this::failed);
+                .with(template.entry().type(), typeId -> send(number -> request(number, typeId)), this::failed);
     }
 
     private Request request(long number, int typeId) {

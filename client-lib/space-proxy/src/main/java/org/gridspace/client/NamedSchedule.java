@@ -111,7 +111,6 @@ final class NamedSchedule {
      */
     boolean runNow() {
         var operations = new ClaimOperations(space);
-        ClaimOperations.sessionWithEndDelay(operations.client());
         Onlooker onlooker = operations.client().onlooker();
         Row row = find(onlooker);
         if (row == null || row.hold().keeping() != Row.Keeping.DELAYED) {
@@ -215,7 +214,7 @@ final class NamedSchedule {
             return nowMillis();
         }
         try {
-            CompletableFuture<Long> time = space.standard().client().onlooker().timeOfDayMillis(nowMillis());
+            CompletableFuture<Long> time = space.standard().client().onlooker().timeOfDayMillis();
             environment().await(time, Long.MAX_VALUE);
             return BlockingCalls.await(time);
         } catch (RemoteException e) {

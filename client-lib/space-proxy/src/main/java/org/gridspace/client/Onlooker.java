@@ -34,7 +34,6 @@ import org.gridspace.wire.Request;
  */
 @Internal
 public final class Onlooker {
-    private static final int INSPECTION_SINCE_VERSION = 2;
 
     private final SpaceClient client;
 
@@ -48,27 +47,19 @@ public final class Onlooker {
     }
 
     /**
-     * Sends a read-only inspection query to the space. The future fails with {@link RequestRefused} if the space's
-     * feature level does not support inspection yet.
+     * Sends a read-only inspection query to the space.
      *
      * @param question the query
      * @param hopedFor the type of answer that the query produces
      */
     public <A extends Answer> CompletableFuture<A> look(Question question, Class<A> hopedFor) {
-        Session target = client.session();
-        if (target.version() < INSPECTION_SINCE_VERSION) {
-            String reason = "the space cannot be inspected until all of its hosts run this release";
-            return CompletableFuture.failedFuture(new RequestRefused(reason));
-        }
         return new SimpleCall<>(Reply.Told.class, (Reply.Told told, long sent) -> hopedFor.cast(told.answer()))
-                .send(target, 0, sequence -> new Request.Ask(sequence, question));
+                .send(client.session(), 0, sequence -> new Request.Ask(sequence, question));
     }
 
-    /** Returns the space's time of day in milliseconds since the epoch, or the given one if a host is too old to tell it. */
-    public CompletableFuture<Long> timeOfDayMillis(long otherwise) {
-        return client.version() < Question.TimeOfDay.SINCE_VERSION
-                ? CompletableFuture.completedFuture(otherwise)
-                : look(new Question.TimeOfDay(), Answer.Time.class).thenApply(Answer.Time::nowMillis);
+    /** Returns the space's time of day in milliseconds since the epoch. */
+    public CompletableFuture<Long> timeOfDayMillis() {
+        return look(new Question.TimeOfDay(), Answer.Time.class).thenApply(Answer.Time::nowMillis);
     }
 
     /**
@@ -115,7 +106,7 @@ public final class Onlooker {
      * @throws RequestDenied if the space's feature level has no dead entries
      */
     public CompletableFuture<List<AttemptedEntry>> deadEntries(EntryType type, long afterEntry) {
-        Session session = ClaimOperations.session(client);
+        Session session = ClaimOperations.open(client);
         byte[] anyValues = PackedFields.pack(new byte[type.fieldCount()][]);
         var call = new SimpleCall<>(Reply.Attempted.class, (Reply.Attempted page, long sent) -> page.entries());
         session.typeIds()
@@ -135,7 +126,7 @@ public final class Onlooker {
         var any = new Template(0, PackedEntry.ANY.fields());
         return new SimpleCall<>(Reply.Committed.class, (Reply.Committed done, long sent) -> done.entryIds().length > 0)
                 .send(
-                        ClaimOperations.session(client),
+                        ClaimOperations.open(client),
                         0,
                         sequence -> new ClaimRequest.Revive(sequence, any, entry - 1, entry, removes));
     }
@@ -145,7 +136,7 @@ public final class Onlooker {
         var any = new Template(0, PackedEntry.ANY.fields());
         return new SimpleCall<>(Reply.Committed.class, (Reply.Committed done, long sent) -> done.entryIds().length > 0)
                 .send(
-                        ClaimOperations.sessionWithEndDelay(client),
+                        ClaimOperations.open(client),
                         0,
                         sequence -> new ClaimRequest.EndDelay(sequence, any, entry - 1, entry, kind));
     }
@@ -159,7 +150,7 @@ public final class Onlooker {
                         Reply.Committed.class,
                         (Reply.Committed done, long sent) -> done.entryIds().length == 0 ? 0L : done.entryIds()[0])
                 .send(
-                        ClaimOperations.session(client),
+                        ClaimOperations.open(client),
                         fields.length,
                         sequence -> new ClaimRequest.Replace(sequence, entry, fields));
     }

@@ -12,7 +12,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumRanks;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.RequestLimits;
@@ -30,9 +29,6 @@ import org.gridspace.wire.WireLimits;
 public record PackedTemplate(PackedEntry entry, List<Condition> conditions, boolean isByValue) {
     /** Maximum total size of the templates in one request, which must fit in one frame. */
     private static final long MAX_REQUEST_BYTES = WireLimits.FRAME_BYTES - (1 << 20);
-
-    /** The first protocol version in which a template can match all versions of a class. */
-    private static final int ANY_VERSION_SINCE = 2;
 
     /** The template that matches every entry. */
     public static final PackedTemplate ANY = new PackedTemplate(PackedEntry.ANY, List.of());
@@ -65,7 +61,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
         this(entry, List.of());
     }
 
-    /** Returns whether this template has an order, which older spaces cannot decode. */
+    /** Returns whether this template has an order. */
     boolean hasOrder() {
         return Condition.firstOrder(conditions) != null;
     }
@@ -106,11 +102,9 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
 
     /**
      * Converts this template to its wire form, which refers to the type by id. The result matches all versions of the
-     * class if the space supports that.
+     * class.
      */
     Template numbered(int typeId, Session session) {
-        boolean anyVersion = typeId != 0 && session.version() >= ANY_VERSION_SINCE;
-        int anyWidth = session.version() >= WholeNumbers.COMPARED_BY_VALUE_SINCE ? EntryType.ANY_WIDTH : 0;
         if (isByValue && session.version() < EntryType.BY_VALUE_SINCE) {
             return new PackedTemplate(
                             entry,
@@ -119,8 +113,8 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
                                     .toList())
                     .numbered(typeId, session);
         }
-        int flags = EntryType.ANY_VERSION + anyWidth + (isByValue ? EntryType.BY_VALUE : 0);
-        return new Template(anyVersion ? flags + typeId : typeId, entry.fields(), conditions);
+        int flags = EntryType.ANY_VERSION + EntryType.ANY_WIDTH + (isByValue ? EntryType.BY_VALUE : 0);
+        return new Template(typeId == 0 ? 0 : flags + typeId, entry.fields(), conditions);
     }
 
     /** Returns the conditions for a space that knows only the stored positions of enum constants. */

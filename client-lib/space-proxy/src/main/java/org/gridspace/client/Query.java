@@ -171,7 +171,7 @@ public final class Query<T> {
      * writing. The matches with one value are a group. A group offers no entry while one of its entries is held, waits for a
      * retry, is postponed or is dead. An entry whose field is null belongs to no group. Reads and takes ignore groups.
      *
-     * <p>From feature level 8, groups take turns: after a claim, the group's next entry queues behind the groups that are waiting.
+     * <p>Groups take turns: after a claim, the group's next entry queues behind the groups that are waiting.
      *
      * @param name the name of a record component or of a public field; it replaces that of an earlier call
      * @throws IllegalArgumentException if the class has no such field, or the query has an {@linkplain #orderBy order}
@@ -186,8 +186,7 @@ public final class Query<T> {
      * value are a group, and groups take turns. An entry whose field is null belongs to no group. Reads and takes ignore groups.
      *
      * <p>With a number of 1, this is {@link #oneAtATime}. With a larger number, a group's entries start oldest first, but one that
-     * waits for a retry, is postponed or is dead does not hold up the others. A larger number needs feature level 8: until all hosts
-     * of the space support it, a consumer waits and a single claim throws {@link org.gridspace.failure.RequestDenied}.
+     * waits for a retry, is postponed or is dead does not hold up the others.
      *
      * @param claims the number of entries for each value, from 1 to 10,000
      * @param name the name of a record component or of a public field; it replaces that of an earlier call
@@ -205,11 +204,6 @@ public final class Query<T> {
     /** Returns the number of {@link #atATime}, or 1 if the query has no groups. */
     int groupLimit() {
         return groupLimit;
-    }
-
-    /** Returns the protocol version that a claim with this query needs. */
-    int claimVersion() {
-        return ClaimRequest.Claim.since(groupField, groupLimit);
     }
 
     /** Returns the index of the field of {@link #atATime}, or {@link ClaimRequest.Claim#NO_GROUPS}. */

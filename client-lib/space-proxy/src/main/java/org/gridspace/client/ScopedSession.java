@@ -16,7 +16,6 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.SessionLost;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireLimits;
@@ -89,7 +88,7 @@ public final class ScopedSession implements AutoCloseable {
             withdraw(withdraw.matchSequence());
             answer.accept(new Reply.Done(number));
         } else {
-            forward(request instanceof HeapRequest.Sync sync ? sync.in(opener.version()) : request, answer);
+            forward(request, answer);
         }
     }
 

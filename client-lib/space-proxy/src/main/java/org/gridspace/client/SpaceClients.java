@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -117,9 +116,9 @@ public final class SpaceClients {
     /**
      * Makes the entries of a class name and its subclasses due that wait for a retry.
      *
-     * @return their number, or empty if a host of the space is too old to count them
+     * @return their number
      */
-    public static OptionalLong retry(TypedSpace space, String className) {
+    public static long retry(TypedSpace space, String className) {
         return new ClaimOperations(space).retry(className);
     }
 

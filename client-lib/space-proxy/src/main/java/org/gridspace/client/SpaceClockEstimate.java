@@ -24,11 +24,6 @@ public final class SpaceClockEstimate {
     @GuardedBy("this")
     private long offsetMicros;
 
-    /** Returns whether the space tells its time. It does not while one of its hosts runs the level 3 release. */
-    public static boolean isAvailable(SpaceClient client) {
-        return client.version() >= Question.Time.SINCE_VERSION;
-    }
-
     /** Asks the space for its time, unless it has answered in the last ten seconds. */
     public CompletableFuture<?> update(SpaceClient client) {
         long sentNanos = System.nanoTime();

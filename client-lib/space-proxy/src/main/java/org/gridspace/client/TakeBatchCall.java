@@ -37,7 +37,7 @@ final class TakeBatchCall extends WaitingCall<List<PackedEntry>> {
         session.typeIds()
                 .withAll(
                         PackedTemplate.types(templates),
-                        typeIds -> send(templates, number -> request(number, typeIds)),
+                        typeIds -> send(number -> request(number, typeIds)),
                         this::failed);
     }
 

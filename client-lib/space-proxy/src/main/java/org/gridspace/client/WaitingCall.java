@@ -1,14 +1,12 @@
 package org.gridspace.client;
 
 import java.rmi.ConnectException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.gridspace.client.session.ReplyFuture;
 import org.gridspace.client.session.ReplySink;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
-import org.gridspace.vocabulary.Comparison;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -81,15 +79,6 @@ abstract class WaitingCall<T> implements ReplySink {
     final PendingMatch<T> start() {
         prepare();
         return new PendingMatch<>(future, this);
-    }
-
-    /** Sends a request with the given templates, or fails the call if the space is too old for them. */
-    final void send(List<PackedTemplate> templates, LongFunction<Request> request) {
-        if (session.version() < Comparison.ORDER_SINCE && templates.stream().anyMatch(PackedTemplate::hasOrder)) {
-            failed(new RequestRefused("the space does not support Query.orderBy yet; upgrade all its hosts first"));
-        } else {
-            send(request);
-        }
     }
 
     final void send(LongFunction<Request> request) {

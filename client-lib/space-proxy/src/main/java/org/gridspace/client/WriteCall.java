@@ -73,9 +73,6 @@ final class WriteCall {
     /** @param claim the transaction of the claim whose results these are, or 0 */
     <T> CompletableFuture<T> send(
             Session session, long claim, @Nullable Guards guards, SimpleCall<Reply.Committed, T> call) {
-        if (session.version() < ClaimRequest.CONDITIONS_SINCE) {
-            return CompletableFuture.failedFuture(ClaimOperations.needsConditions());
-        }
         long nowMillis = TestHooks.timeOfDayMillis(session.space().spaceId());
         session.typeIds()
                 .withAll(
@@ -109,7 +106,7 @@ final class WriteCall {
                         packed.entry().fields(),
                         write.leaseMillis()),
                 write.delayMillis(nowMillis),
-                session.version() < ClaimRequest.TIME_OF_DAY_SINCE ? 0 : write.timeMillis(),
+                write.timeMillis(),
                 unless,
                 once == null || marker == null
                         ? null

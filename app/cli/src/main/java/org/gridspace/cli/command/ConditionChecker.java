@@ -115,7 +115,7 @@ final class ConditionChecker {
         List<String> problems = new ArrayList<>();
         for (EntryType type : distinct.values()) {
             try {
-                encoded.add(TypedConditions.of(type, wanted, space.version()));
+                encoded.add(TypedConditions.of(type, wanted));
             } catch (IllegalArgumentException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }

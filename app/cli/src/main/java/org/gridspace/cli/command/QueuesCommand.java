@@ -93,9 +93,8 @@ public final class QueuesCommand extends LookupCommand {
 
         /** A program can pause or limit a class before the space knows it. */
         private boolean isThrottled(SpaceClient client) throws Exception {
-            return client.version() >= Question.Flows.SINCE_VERSION
-                    && client.onlooker().look(new Question.Flows(), Answer.Flows.class).get().throttles().stream()
-                            .anyMatch(each -> each.className().equals(className));
+            return client.onlooker().look(new Question.Flows(), Answer.Flows.class).get().throttles().stream()
+                    .anyMatch(each -> each.className().equals(className));
         }
     }
 

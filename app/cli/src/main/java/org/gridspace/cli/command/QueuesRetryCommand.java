@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import java.util.OptionalLong;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
@@ -30,17 +29,13 @@ public final class QueuesRetryCommand extends QueryCommand {
     @Override
     void apply(TypedSpace typed, Query<?> query) {
         boolean isWholeClass = conditions().conditions().isEmpty() && !className.equals(EntryType.ANY.className());
-        OptionalLong count = isWholeClass
+        long count = isWholeClass
                 ? SpaceClients.retry(typed, className)
-                : OptionalLong.of(SpaceClients.endDelays(typed, query, EndDelay.Kind.RETRY));
+                : SpaceClients.endDelays(typed, query, EndDelay.Kind.RETRY);
         if (output.json()) {
-            Long retried = count.isPresent() ? count.getAsLong() : null;
-            Json.print(out(), Json.object("class", className, "state", "retried now", "retried", retried));
+            Json.print(out(), Json.object("class", className, "state", "retried now", "retried", count));
         } else {
-            String subject = count.isPresent()
-                    ? QuantityFormat.count(count.getAsLong(), "entry is", "entries are")
-                    : className + " is";
-            out().println(subject + " retried now");
+            out().println(QuantityFormat.count(count, "entry is", "entries are") + " retried now");
         }
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TypedConditions(EntryType type, List<Filter.Test> tests) {
     /** @throws IllegalArgumentException if the type lacks a field, or a field does not allow its value or comparison */
-    static TypedConditions of(EntryType type, ConditionArguments wanted, int spaceVersion) {
+    static TypedConditions of(EntryType type, ConditionArguments wanted) {
         String mismatch = KnownEntryTypes.mismatch(type, wanted.fields());
         if (!mismatch.isEmpty()) {
             throw new IllegalArgumentException(mismatch);
@@ -28,7 +28,7 @@ record TypedConditions(EntryType type, List<Filter.Test> tests) {
         List<Filter.Test> tests = new ArrayList<>();
         for (EntryBrowser.FieldCondition each : wanted.conditions()) {
             try {
-                tests.add(EntryBrowser.test(each, List.of(type), spaceVersion));
+                tests.add(EntryBrowser.test(each, List.of(type)));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("field '" + each.field() + "': " + e.getMessage(), e);
             }

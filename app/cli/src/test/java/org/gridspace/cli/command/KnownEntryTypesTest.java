@@ -36,15 +36,14 @@ class KnownEntryTypesTest {
     }
 
     @Test
-    void template_nameOfAConstant_needsASpaceThatMatchesByName() {
+    void template_nameOfAConstant_isEncodedAsTheConstant() {
         record Shift(DayOfWeek day) {}
         var codec = new EntryCodec();
         ConditionArguments monday = ConditionArguments.parse(List.of("day=MONDAY"));
         EntryType shift = codec.typeOf(Shift.class);
 
-        assertThat(TypedConditions.of(shift, monday, 6).template(false).entry())
+        assertThat(TypedConditions.of(shift, monday).template(false).entry())
                 .isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
-        assertThatThrownBy(() -> TypedConditions.of(shift, monday, 5)).hasMessageContaining("upgraded");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class JobDetailsWriter {
     }
 
     boolean isDue(TaskCounters.Counts counts, DualClockTime now) {
-        if (!writing.isDone() || !SpaceClockEstimate.isAvailable(client)) {
+        if (!writing.isDone()) {
             return false;
         }
         long nanos = now.nanosSince(writtenAt);
@@ -68,15 +68,13 @@ final class JobDetailsWriter {
 
     /** Writes the details after any earlier write has ended. The future completes normally even if writing fails. */
     CompletableFuture<?> write(TaskCounters.Counts counts, boolean isFinal, DualClockTime now) {
-        if (SpaceClockEstimate.isAvailable(client)) {
-            lastCounts = counts;
-            lastFailures = statistics.failures().total();
-            lastNames = statistics.names().version();
-            writtenAt = now;
-            writing = writing.handle((done, failure) -> true)
-                    .thenComposeAsync(ready -> clock.update(client), threads)
-                    .thenComposeAsync(known -> send(counts, isFinal), threads);
-        }
+        lastCounts = counts;
+        lastFailures = statistics.failures().total();
+        lastNames = statistics.names().version();
+        writtenAt = now;
+        writing = writing.handle((done, failure) -> true)
+                .thenComposeAsync(ready -> clock.update(client), threads)
+                .thenComposeAsync(known -> send(counts, isFinal), threads);
         return writing.handle((done, failure) -> true);
     }
 

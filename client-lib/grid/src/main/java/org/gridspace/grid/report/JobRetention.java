@@ -6,7 +6,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceClockEstimate;
 import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.insight.Answer;
@@ -92,9 +91,6 @@ final class JobRetention {
 
     /** Renews the leases of the job's timings, whose workers may be gone. */
     CompletableFuture<?> renewTimings() {
-        if (!SpaceClockEstimate.isAvailable(client)) {
-            return CompletableFuture.completedFuture(null);
-        }
         return timingIds()
                 .thenCompose(ids -> CompletableFuture.allOf(ids.stream()
                         .map(id -> client.onlooker().leaseOf(id).renewAsync(TimingEntry.LEASE_MILLIS))

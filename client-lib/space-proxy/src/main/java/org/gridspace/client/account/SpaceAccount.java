@@ -34,13 +34,11 @@ public record SpaceAccount(List<QueueAccount> queues, List<Problem> problems) {
         problems = List.copyOf(problems);
     }
 
-    /** Asks a space for its account, which needs the right {@code read}. The result is empty if a host is too old to keep one. */
-    public static CompletableFuture<Optional<SpaceAccount>> read(SpaceClient space) {
-        return space.version() < Question.Accounts.SINCE_VERSION
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : space.onlooker()
-                        .look(new Question.Accounts(), Answer.Accounts.class)
-                        .thenApply(answer -> Optional.of(of(space.address().name(), answer)));
+    /** Asks a space for its account, which needs the right {@code read}. */
+    public static CompletableFuture<SpaceAccount> read(SpaceClient space) {
+        return space.onlooker()
+                .look(new Question.Accounts(), Answer.Accounts.class)
+                .thenApply(answer -> of(space.address().name(), answer));
     }
 
     /** Applies the rule to the answer of the space with the given name. */

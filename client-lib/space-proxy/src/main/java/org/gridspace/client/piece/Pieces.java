@@ -18,8 +18,7 @@ import org.gridspace.wire.UploadClaim;
  * Stores, reads, renews and drops blobs: values that are too large for an entry and are kept on the disks of a space's
  * hosts. A blob is kept for one hour after it was last stored or requested. Thread-safe.
  *
- * <p>Methods block, and fail with an {@code IOException} that gives the reason. A {@link java.net.ProtocolException}
- * means that the space runs a release that does not support blobs.
+ * <p>Methods block, and fail with an {@code IOException} that gives the reason.
  */
 public final class Pieces implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Pieces.class.getName());

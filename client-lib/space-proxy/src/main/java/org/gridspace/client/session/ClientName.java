@@ -11,7 +11,6 @@ import org.gridspace.wire.WireLimits;
  * stepped aside, and the number of failing listeners, because the space itself knows neither.
  */
 public final class ClientName {
-    private static final int INTRODUCED_SINCE = 2;
     private static final String PROPERTY = "gridspace.name";
     private static final int MAX_PART_CHARS = WireLimits.CLIENT_NAME / 2 - 24; // leaves room for the other words
     private static final String FAILING = " listeners-fail=";
@@ -25,7 +24,7 @@ public final class ClientName {
 
     /** Sends the client's name to the space. The space remembers it only until its leader changes. */
     static void introduce(Session session) {
-        if (!session.isScoped && session.environment.isReal() && session.version() >= INTRODUCED_SINCE) {
+        if (!session.isScoped && session.environment.isReal()) {
             int failing = session.events().failing();
             String own = session.program.isEmpty() ? OF_THIS_PROGRAM : of(session.program, machine());
             String listeners = failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing);

@@ -45,13 +45,11 @@ final class EndedSessionReporter {
         }
     }
 
-    /** Returns whether nothing is outstanding but takes that no caller received, and the space can put those back. */
+    /** Returns whether nothing is outstanding but takes that no caller received, which the space can put back. */
     boolean canAbandon() {
         lock.lock();
         try {
-            return requests.hasUndeliveredTakes()
-                    && !requests.isDelivering()
-                    && new Request.AbandonSession(Session.OPENING).since() <= session.version();
+            return requests.hasUndeliveredTakes() && !requests.isDelivering();
         } finally {
             lock.unlock();
         }
@@ -75,12 +73,7 @@ final class EndedSessionReporter {
                 fresh.add(new Request.CloseSession(Session.OPENING));
                 return Session.OPENING;
             }
-            var leaving = new Request.AbandonSession(next);
-            fresh.add(
-                    leaving.since() <= session.version()
-                            ? leaving
-                            : new Request.RenewSession(
-                                    next)); // an older space restores the entries when the lease expires
+            fresh.add(new Request.AbandonSession(next));
             return next;
         } finally {
             lock.unlock();

@@ -2,7 +2,6 @@ package org.gridspace.client.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
-import java.net.ProtocolException;
 import java.rmi.ConnectException;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session {
     private static final System.Logger LOG = System.getLogger(Session.class.getName());
-    private static final int CHUNKS_SINCE = 2;
     /** Sequence number of the request that opens or attaches the session. All other requests follow it. */
     static final long OPENING = 1;
 
@@ -220,16 +218,8 @@ public final class Session {
         hostVersion = newest;
     }
 
-    /**
-     * Opens a connection for chunk transfers to the host that serves this session.
-     *
-     * @throws ProtocolException if the hosts of the space do not support chunks
-     */
+    /** Opens a connection for chunk transfers to the host that serves this session. */
     public ChunkConnection openChunkConnection() throws IOException {
-        if (version < CHUNKS_SINCE) {
-            throw new ProtocolException("the space " + space
-                    + " accepts large inputs, captured objects and results only after all its hosts are upgraded");
-        }
         return ChunkConnection.open(environment, access.identity(), addresses.current(), false);
     }
 
@@ -394,7 +384,7 @@ public final class Session {
     }
 
     /** Returns whether the space is known to have opened this session. */
-    boolean wasAttached() {
+    public boolean wasAttached() {
         return wasAttached;
     }
 

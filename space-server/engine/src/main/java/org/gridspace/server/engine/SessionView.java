@@ -100,11 +100,6 @@ public final class SessionView {
         return visible >= 0 ? visible : store.held().first(pattern, id -> true);
     }
 
-    /** Returns the feature level of the space. */
-    public int level() {
-        return state.context().level();
-    }
-
     /** Returns whether this is the scoped session of a task. */
     public boolean isScoped() {
         return scope != null;

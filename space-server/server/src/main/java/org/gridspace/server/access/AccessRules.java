@@ -186,11 +186,6 @@ public record AccessRules(String text, List<Rule> rules) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a line names the role {@code lender}, which hosts of the level 3 release cannot parse. */
-    public boolean namesLenders() {
-        return rules.stream().anyMatch(rule -> rule.who.equals("role " + Role.LENDER));
-    }
-
     /** Returns whether a line names {@link Right#READ_JOBS}, which hosts of the level 8 release cannot parse. */
     public boolean namesReadJobs() {
         return rules.stream()

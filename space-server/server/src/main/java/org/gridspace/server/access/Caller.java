@@ -15,7 +15,6 @@ import org.gridspace.keys.ServiceIds;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.server.engine.SessionView.StoredEntry;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
@@ -213,11 +212,8 @@ final class Caller {
                 && types.stream().allMatch(type -> classifier.classify(type).kind() == EntryKind.JOB);
     }
 
-    /** Below the required feature level, a host of the level 3 release may lead the space and allow the same request. */
     Template withoutJobEntries(Template template) {
-        return view.level() >= FeatureLevel.JOB_PROTECTION
-                ? new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())
-                : template;
+        return new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions());
     }
 
     AccessRefusedException lacks(Right right) {

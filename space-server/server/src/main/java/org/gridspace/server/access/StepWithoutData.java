@@ -28,14 +28,11 @@ public final class StepWithoutData {
                 && !step.hasEffect()
                 && step.then() instanceof HeapStep.Nothing
                 && step.wanted().isEmpty()
-                && step.holder() != 0 // 0 would disable the garbage collection of the heap
-                && session.level() >= HeapRequest.Sync.HOLDERS_SINCE;
+                && step.holder() != 0; // 0 would disable the garbage collection of the heap
         if (onlyReturns && !session.isBlocked(sync.sequence())) {
             return new StepWithoutData(new HeapRequest.Sync(sync.sequence(), withoutLease(step)), true);
         }
-        return session.isDone(sync.sequence()) && sync.since() <= session.level()
-                ? new StepWithoutData(sync, false)
-                : null;
+        return session.isDone(sync.sequence()) ? new StepWithoutData(sync, false) : null;
     }
 
     private static HeapStep withoutLease(HeapStep step) {

@@ -473,7 +473,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         if (ended) {
             return;
         }
-        send(new Reply.Farewell(0, reason.forVersion(newestVersion()), detail));
+        send(new Reply.Farewell(0, reason, detail));
         ended = true;
         write();
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);

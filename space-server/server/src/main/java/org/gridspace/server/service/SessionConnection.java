@@ -21,7 +21,6 @@ import org.gridspace.server.access.StepWithoutData;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -169,10 +168,6 @@ public final class SessionConnection {
         try {
             if (!request.text().isEmpty()) {
                 AccessRules rules = AccessRules.parseNew(request.text());
-                if (rules.namesLenders() && service.version() < FeatureLevel.JOB_PROTECTION) {
-                    refuse(sequence, Refusal.BAD_REQUEST, "upgrade all hosts of the space before you add lenders");
-                    return;
-                }
                 if (rules.namesReadJobs() && service.version() < Question.AsOwner.SINCE_VERSION) {
                     refuse(sequence, Refusal.BAD_REQUEST, "upgrade all hosts of the space before you grant read-jobs");
                     return;
@@ -288,7 +283,7 @@ public final class SessionConnection {
         long sequence = request.sequence();
         if (request instanceof Request.Introduce introduce) {
             service.introduced(session, introduce.name());
-            if (service.isDurable() && service.version() >= FeatureLevel.CONSUMERS && !service.isScoped(session)) {
+            if (service.isDurable() && !service.isScoped(session)) {
                 perform(sequence, new ServiceCommand.NameClient(session, introduce.name()));
             } else {
                 replies.send(new Reply.Done(sequence));
@@ -308,7 +303,7 @@ public final class SessionConnection {
 
     private void sendAnswer(long sequence, Answer answer) {
         if (state == State.ATTACHED) {
-            replies.send(new Reply.Told(sequence, answer, port.newestVersion() >= ClaimRequest.SINCE));
+            replies.send(new Reply.Told(sequence, answer));
         }
     }
 

@@ -1,7 +1,6 @@
 package org.gridspace.server.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +40,6 @@ class HeapGrowthTest {
                 SpaceClient client = SpaceClient.connect(host.address(), Identity.ANONYMOUS)) {
             TypedSpace space = SpaceClients.typed(client);
             space.writeAll(Collections.nCopies(20, new Page(new byte[100_000])), TypedSpace.FOREVER);
-            await().atMost(PATIENCE).until(() -> client.version() >= Question.Room.SINCE_VERSION);
             assertThat(stored(client)).isLessThan(100_000);
 
             space.writeAll(Collections.nCopies(1_000, new Page(new byte[500])), TypedSpace.FOREVER);

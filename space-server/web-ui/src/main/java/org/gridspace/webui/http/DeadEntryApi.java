@@ -15,7 +15,6 @@ import org.gridspace.insight.FailureCause;
 import org.gridspace.insight.Question;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.wire.ClaimRequest;
 
 /**
  * Implements the routes under {@code /api/spaces/NAME/dead}. A change names each of its entries, so it affects only those
@@ -42,10 +41,7 @@ final class DeadEntryApi {
         int typeId = (int) Math.min(Integer.MAX_VALUE, type);
         SpaceClient space = poller.space();
         String spaceId = space.address().spaceId().toString();
-        if (space.version() < ClaimRequest.SINCE) {
-            return CompletableFuture.completedFuture(new Page(spaceId, List.of(), after, true));
-        } else if (space.version() >= Question.Flows.SINCE_VERSION
-                && List.of("cause").equals(query.get("by"))) {
+        if (List.of("cause").equals(query.get("by"))) {
             return space.onlooker()
                     .look(new Question.Deaths(typeId, after), Answer.Deaths.class)
                     .thenApply(deaths ->

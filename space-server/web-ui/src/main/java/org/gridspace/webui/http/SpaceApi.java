@@ -251,8 +251,7 @@ final class SpaceApi {
     Object retryAll(ApiRequest request) throws IOException {
         SpaceEditor editor = editor(request);
         return SpaceEditor.call(() -> editor.retryAll(DeadEntryApi.text(request.body(), "class")))
-                .thenApply(count ->
-                        count.isPresent() ? Map.of("done", true, "changed", count.getAsLong()) : Map.of("done", true));
+                .thenApply(count -> Map.of("done", true, "changed", count));
     }
 
     Object runSchedule(ApiRequest request) throws IOException {

@@ -20,8 +20,8 @@ import org.gridspace.insight.Story;
 /**
  * The figures of all versions of one of the user's entry classes, at one poll. Immutable.
  *
- * @param queues empty if the space's hosts run a release up to feature level 5
- * @param flows empty up to feature level 6
+ * @param queues empty if the space has more classes than it reports on
+ * @param flows empty in the same case
  * @param throttles the pauses and limits of the class and its superclasses
  */
 record ClassState(

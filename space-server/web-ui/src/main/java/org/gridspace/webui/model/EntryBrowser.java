@@ -220,8 +220,7 @@ public final class EntryBrowser {
                                 .toList())
                 : space.onlooker().typesOf(List.of(version)).thenApply(known -> List.copyOf(known.values()));
         return types.thenApply(known -> new Filter(
-                className,
-                typed.stream().map(each -> test(each, known, space.version())).toList()));
+                className, typed.stream().map(each -> test(each, known)).toList()));
     }
 
     /**
@@ -229,7 +228,7 @@ public final class EntryBrowser {
      *
      * @throws IllegalArgumentException if the value is invalid for its type or does not support the comparison
      */
-    public static Filter.Test test(FieldCondition typed, List<EntryType> types, int spaceVersion) {
+    public static Filter.Test test(FieldCondition typed, List<EntryType> types) {
         String wanted = typed.comparison().strip().replace(' ', '_');
         Filter.Comparison comparison = Arrays.stream(Filter.Comparison.values())
                 .filter(each -> each.name().equalsIgnoreCase(wanted))
@@ -245,7 +244,7 @@ public final class EntryBrowser {
                     typed.field(),
                     comparison,
                     FieldValueTextConverter.constant(
-                            type, typed.value().replaceFirst("^" + FieldEncoder.ENUM_PREFIX, ""), spaceVersion));
+                            type, typed.value().replaceFirst("^" + FieldEncoder.ENUM_PREFIX, "")));
         }
         boolean isAnyNumber = typed.type().isEmpty()
                 && Numbers.isNumeric(type)

@@ -9,7 +9,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Story;
-import org.gridspace.wire.ClaimRequest;
 
 /**
  * One page of the histories of entries, with the types that it refers to. Immutable.
@@ -24,13 +23,6 @@ public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types,
 
     /** Asks a space. */
     public static CompletableFuture<EntryHistory> read(SpaceClient space, Question.History question) {
-        if (space.version() < ClaimRequest.SINCE) {
-            return CompletableFuture.completedFuture(new EntryHistory(
-                    new Answer.History(List.of(), false, Answer.History.OFF, 0, false),
-                    Map.of(),
-                    0,
-                    "the space keeps no history, because a host of it runs an older release; upgrade its hosts"));
-        }
         return space.onlooker().look(question, Answer.History.class).thenCompose(answer -> {
             var numbers = new HashSet<Integer>();
             for (Story story : answer.stories()) {

@@ -144,7 +144,7 @@ public final class FieldEncoder {
         if (!name.matches("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*")) {
             throw new IllegalArgumentException("'" + name + "' is not the name of an enum constant");
         }
-        byte[] named = FieldValueTextConverter.constant(enumClass, name, space.version());
+        byte[] named = FieldValueTextConverter.constant(enumClass, name);
         if (EnumValues.hasOrdinal(named)) {
             return named;
         }

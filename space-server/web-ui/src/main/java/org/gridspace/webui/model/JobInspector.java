@@ -18,7 +18,6 @@ import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,7 +144,7 @@ public final class JobInspector {
     private void readTerm(SpaceClient space) throws Exception {
         boolean isNeeded = statuses.entrySet().stream()
                 .anyMatch(each -> !each.getValue().isOver() && !specs.containsKey(each.getKey()));
-        if (isNeeded && space.version() >= ClaimRequest.SINCE) {
+        if (isNeeded) {
             termMillis = SpacePoller.get(space.onlooker().look(new Question.Queues(), Answer.Queues.class))
                     .sinceMillis();
         }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.account.Problem;
 import org.gridspace.client.account.SpaceAccount;
@@ -20,14 +20,9 @@ import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
-import org.gridspace.wire.ClaimRequest;
 
 /** Follows the user's entry classes from poll to poll. Confined to one thread at a time. */
 final class QueueMonitor {
-    private static final SpaceOverview.Doubt EARLIER_RELEASE = new SpaceOverview.Doubt(
-            "The console cannot tell whether entries are being processed.",
-            "A host of this space runs an earlier release.",
-            "");
 
     private static final int MAX_ALERTS = 20;
 
@@ -39,8 +34,8 @@ final class QueueMonitor {
     private long termMillis;
     private long hostMillis;
 
-    /** The queues, the problems that their accounts show, and the doubts. */
-    record Result(List<QueueSummary> queues, List<Problem> problems, List<SpaceOverview.Doubt> doubts) {
+    /** The queues, and the problems that their accounts show. */
+    record Result(List<QueueSummary> queues, List<Problem> problems) {
         Set<String> classesWithProblems() {
             return problems.stream().map(Problem::className).collect(Collectors.toSet());
         }
@@ -57,7 +52,7 @@ final class QueueMonitor {
         }
     }
 
-    /** The answers of one poll. Those that the space's release lacks are empty. */
+    /** The answers of one poll. */
     record Poll(
             Answer.Figures figures,
             Answer.Queues queues,
@@ -65,24 +60,11 @@ final class QueueMonitor {
             Answer.Accounts accounts,
             Map<Integer, EntryType> types) {
         static Poll of(SpaceClient space, Answer.Figures figures, Map<Integer, EntryType> types) throws Exception {
-            CompletableFuture<Answer.Flows> flows = space.version() >= Question.Flows.SINCE_VERSION
-                    ? space.onlooker().look(new Question.Flows(), Answer.Flows.class)
-                    : null;
-            CompletableFuture<Answer.Accounts> accounts = space.version() >= Question.Accounts.SINCE_VERSION
-                    ? space.onlooker().look(new Question.Accounts(), Answer.Accounts.class)
-                    : CompletableFuture.completedFuture(
-                            new Answer.Accounts(figures.nowMillis(), List.of(), Answer.Shortage.NONE, "", 0));
-            Answer.Queues queues = space.version() >= ClaimRequest.SINCE
-                    ? SpacePoller.get(space.onlooker().look(new Question.Queues(), Answer.Queues.class))
-                    : new Answer.Queues(0, List.of());
-            return new Poll(
-                    figures,
-                    queues,
-                    flows == null
-                            ? new Answer.Flows(queues.sinceMillis(), List.of(), List.of())
-                            : SpacePoller.get(flows),
-                    SpacePoller.get(accounts),
-                    types);
+            Onlooker queries = space.onlooker();
+            var flows = queries.look(new Question.Flows(), Answer.Flows.class);
+            var accounts = queries.look(new Question.Accounts(), Answer.Accounts.class);
+            var queues = queries.look(new Question.Queues(), Answer.Queues.class);
+            return new Poll(figures, SpacePoller.get(queues), SpacePoller.get(flows), SpacePoller.get(accounts), types);
         }
     }
 
@@ -94,10 +76,7 @@ final class QueueMonitor {
 
     /** Asks the space about its queues. */
     Result update(SpaceClient space, Answer.Figures figures, Map<Integer, EntryType> types) throws Exception {
-        Result result = update(space.address().name(), Poll.of(space, figures, types));
-        boolean isUnknown = space.version() < ClaimRequest.SINCE
-                && result.queues.stream().anyMatch(each -> each.ready() + each.held() > 0);
-        return isUnknown ? new Result(result.queues, List.of(), List.of(EARLIER_RELEASE)) : result;
+        return update(space.address().name(), Poll.of(space, figures, types));
     }
 
     /** Records a poll, and describes the classes. */
@@ -153,7 +132,7 @@ final class QueueMonitor {
                     account.problemOf(state.className()).orElse(null),
                     polledMillis));
         }
-        return new Result(summaries, account.problems(), List.of());
+        return new Result(summaries, account.problems());
     }
 
     /** Returns an alert for each program that has stepped aside. It names the program's class that has failed last. */

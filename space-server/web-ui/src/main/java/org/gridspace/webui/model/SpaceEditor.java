@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -157,7 +156,7 @@ public final class SpaceEditor {
     public Written replace(long entry, Map<String, @Nullable String> changes) throws Exception {
         permission.require(Right.TAKE);
         permission.require(Right.WRITE);
-        SpaceClient space = spaceSince(ClaimRequest.SINCE, "replace an entry");
+        SpaceClient space = space();
         RowFields source = inspect(space, entry);
         if (source.type().isJobEntry()) {
             throw new IllegalArgumentException("Entry #" + entry + " belongs to a job, so it cannot be edited.");
@@ -225,7 +224,7 @@ public final class SpaceEditor {
 
     private void endDelay(long entry, EndDelay.Kind kind) throws Exception {
         permission.require(Right.TAKE);
-        SpaceClient space = spaceSince(EndDelay.SINCE, "retry an entry or give up on it");
+        SpaceClient space = space();
         RowFields found = inspect(space, entry);
         if (found.type().isBookkeeping()) {
             throw new IllegalArgumentException(
@@ -241,17 +240,9 @@ public final class SpaceEditor {
     public void runSchedule(String name) throws Exception {
         permission.require(Right.TAKE);
         permission.require(Right.WRITE);
-        if (!SpaceClients.runSchedule(SpaceClients.typed(spaceSince(EndDelay.SINCE, "run a schedule early")), name)) {
+        if (!SpaceClients.runSchedule(SpaceClients.typed(space()), name)) {
             throw new IllegalArgumentException("The space has no schedule “" + name + "”.");
         }
-    }
-
-    private SpaceClient spaceSince(int version, String action) throws IOException {
-        SpaceClient space = space();
-        if (space.version() < version) {
-            throw new IllegalArgumentException("The space cannot " + action + " until all its hosts are upgraded.");
-        }
-        return space;
     }
 
     /** Describes dead entries as the user has seen them. An empty component matches anything. */
@@ -289,18 +280,18 @@ public final class SpaceEditor {
 
     /** Pauses, resumes or limits the claims of a class that the space knows, and of its subclasses. */
     public void throttle(String className, ClaimRequest.Throttle.Kind kind, ClaimLimit limit) throws Exception {
-        SpaceClient space = spaceWithQueue(className, "pause or limit a class");
+        SpaceClient space = spaceWithQueue(className);
         SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
     }
 
-    /** Makes the entries of a class due that wait for a retry. Returns their number, unless a host is too old to count. */
-    public OptionalLong retryAll(String className) throws Exception {
-        return SpaceClients.retry(SpaceClients.typed(spaceWithQueue(className, "retry a class")), className);
+    /** Makes the entries of a class due that wait for a retry, and returns their number. */
+    public long retryAll(String className) throws Exception {
+        return SpaceClients.retry(SpaceClients.typed(spaceWithQueue(className)), className);
     }
 
-    private SpaceClient spaceWithQueue(String className, String action) throws IOException {
+    private SpaceClient spaceWithQueue(String className) throws IOException {
         permission.require(Right.TAKE);
-        SpaceClient space = spaceSince(ClaimRequest.CONDITIONS_SINCE, action);
+        SpaceClient space = space();
         boolean isKnown = poller.seen().queues().stream()
                 .anyMatch(each -> List.of(each.className(), each.pausedClass(), each.limitedClass())
                         .contains(className));

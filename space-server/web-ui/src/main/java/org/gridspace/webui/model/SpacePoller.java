@@ -370,7 +370,7 @@ public final class SpacePoller implements AutoCloseable {
         boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
         Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
         List<SpaceOverview.ClassFigures> classes = SpaceOverview.ClassFigures.of(figures, types, rateMeter);
-        Answer.Room room = get(roomOf(space));
+        Answer.Room room = get(space.onlooker().look(new Question.Room(), Answer.Room.class));
         SpaceOverview.Figures sums = sums(figures, room, classes);
         if (hasCounted) {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
@@ -381,7 +381,6 @@ public final class SpacePoller implements AutoCloseable {
         QueueMonitor.Result queued = queues.update(space, figures, types);
         problems.addAll(queues.asideAlerts(queued.queues()));
         problems.addAll(queued.alerts());
-        doubts.addAll(queued.doubts());
         long lagMillis = get(SpaceTimeLag.readMillis(space));
         long timeOfDay = figures.nowMillis() + lagMillis;
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
@@ -428,13 +427,6 @@ public final class SpacePoller implements AutoCloseable {
         if (round++ % 2 == 0 || waits.doubtful() == 0) { // never report from cached data that all waits are normal
             waits.refresh(space, figures);
         }
-    }
-
-    /** Returns zeros if a host is too old to know the query. */
-    private static CompletableFuture<Answer.Room> roomOf(SpaceClient space) {
-        return space.version() < Question.Room.SINCE_VERSION
-                ? CompletableFuture.completedFuture(new Answer.Room(0, 0))
-                : space.onlooker().look(new Question.Room(), Answer.Room.class);
     }
 
     private SpaceOverview.Figures sums(
@@ -519,12 +511,9 @@ public final class SpacePoller implements AutoCloseable {
     public CompletableFuture<WaitDiagnosis> diagnose(Filter filter, boolean takes, ConsolePermissions user)
             throws IOException {
         SpaceClient space = space();
-        CompletableFuture<WaitDiagnosis> ifAccepted = user.look(
-                        space, new Question.Foresee(filter, takes), Answer.Explanation.class)
-                .thenCompose(explanation -> verdict(space, explanation, filter.className()));
-        return space.version() < Question.Load.SINCE_VERSION
-                ? ifAccepted
-                : ifAccepted.thenCombine(
+        return user.look(space, new Question.Foresee(filter, takes), Answer.Explanation.class)
+                .thenCompose(explanation -> verdict(space, explanation, filter.className()))
+                .thenCombine(
                         space.onlooker().look(new Question.Load(filter, takes), Answer.Load.class),
                         WaitDiagnosis::given);
     }

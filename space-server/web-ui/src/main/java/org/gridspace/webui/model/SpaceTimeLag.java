@@ -12,11 +12,8 @@ final class SpaceTimeLag {
 
     private SpaceTimeLag() {}
 
-    /** Returns the milliseconds to add to a space time to get a time of day, or 0 if a host is too old to tell them. */
+    /** Returns the milliseconds to add to a space time to get a time of day. */
     static CompletableFuture<Long> readMillis(SpaceClient space) {
-        if (space.version() < Question.TimeOfDay.SINCE_VERSION) {
-            return CompletableFuture.completedFuture(0L);
-        }
         return space.onlooker()
                 .look(new Question.Time(), Answer.Time.class)
                 .thenCombine(

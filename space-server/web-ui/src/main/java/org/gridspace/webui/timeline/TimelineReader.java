@@ -3,7 +3,6 @@ package org.gridspace.webui.timeline;
 import java.rmi.RemoteException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceClockEstimate;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
@@ -23,7 +20,6 @@ import org.gridspace.job.JobDetails;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.TimingEntry;
 import org.gridspace.job.TimingReport;
-import org.gridspace.wire.ClaimRequest;
 
 /** Keeps a job's timeline up to date by reading the entries that are new in its space. Not thread-safe. */
 final class TimelineReader {
@@ -57,8 +53,7 @@ final class TimelineReader {
         if ((isSettled && !job.isOpen()) || Math.abs(nowMillis - lastCallMillis) < MIN_INTERVAL_MILLIS) {
             return;
         }
-        ask(space, 0, new Question.Time(), Answer.Time.class)
-                .ifPresent(time -> read(space, job, time.nowMillis(), () -> termMillis(space)));
+        read(space, job, ask(space, new Question.Time(), Answer.Time.class).nowMillis(), () -> termMillis(space));
         lastCallMillis = nowMillis;
     }
 
@@ -136,20 +131,12 @@ final class TimelineReader {
     }
 
     private static long termMillis(RemoteSpace space) {
-        return ask(space, ClaimRequest.SINCE, new Question.Queues(), Answer.Queues.class)
-                .map(Answer.Queues::sinceMillis)
-                .orElse(0L);
+        return ask(space, new Question.Queues(), Answer.Queues.class).sinceMillis();
     }
 
-    /** Returns the answer, or empty if the space is too old to give it or to hold timings. */
-    private static <A extends Answer> Optional<A> ask(
-            RemoteSpace space, int sinceVersion, Question question, Class<A> answer) {
+    private static <A extends Answer> A ask(RemoteSpace space, Question question, Class<A> answer) {
         try {
-            SpaceClient client = space.client();
-            if (!SpaceClockEstimate.isAvailable(client) || client.version() < sinceVersion) {
-                return Optional.empty();
-            }
-            return Optional.of(client.onlooker().look(question, answer).get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+            return space.client().onlooker().look(question, answer).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | RemoteException | TimeoutException | InterruptedException e) {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();

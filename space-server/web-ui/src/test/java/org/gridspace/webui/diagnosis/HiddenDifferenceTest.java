@@ -66,15 +66,9 @@ class HiddenDifferenceTest {
         write(CODEC.encode(DayOfWeek.FRIDAY));
         write(withFridayAt(2, DayOfWeek.FRIDAY));
         write(CODEC.encode(DayOfWeek.MONDAY));
-        byte[] friday = FieldValueTextConverter.constant(DayOfWeek.class.getName(), "FRIDAY", FeatureLevel.CONSUMERS);
+        byte[] friday = FieldValueTextConverter.constant(DayOfWeek.class.getName(), "FRIDAY");
         assertThat(explain(Filter.Comparison.IS, friday).fits()).isEqualTo(2);
         assertThat(explain(Filter.Comparison.IS_NOT, friday).fits()).isEqualTo(1);
-    }
-
-    @Test
-    void why_movedConstantBelowTheLevel_asksForTheUpgrade() {
-        write(withFridayAt(2, DayOfWeek.FRIDAY));
-        assertThat(why(Filter.Comparison.IS, DayOfWeek.FRIDAY)).contains("FRIDAY", "position", "upgraded");
     }
 
     @Test
@@ -86,12 +80,10 @@ class HiddenDifferenceTest {
     }
 
     @Test
-    void why_movedConstantInAnOptional_doesNotAskForAnUpgrade() {
+    void why_movedConstantInAnOptional_namesTheOrder() {
         raiseLevel();
         write(withFridayAt(2, Optional.of(DayOfWeek.FRIDAY)));
-        assertThat(why(Filter.Comparison.IS, Optional.of(DayOfWeek.FRIDAY)))
-                .contains("another order of the constants")
-                .doesNotContain("upgraded");
+        assertThat(why(Filter.Comparison.IS, Optional.of(DayOfWeek.FRIDAY))).contains("another order of the constants");
     }
 
     @Test

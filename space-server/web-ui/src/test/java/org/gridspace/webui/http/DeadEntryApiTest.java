@@ -188,7 +188,7 @@ class DeadEntryApiTest {
             assertThatThrownBy(() -> editor.retry(entry)).hasMessageContaining("was not changed");
             assertThatThrownBy(() -> editor.giveUp(entry)).hasMessageContaining("was not changed");
         }
-        assertThat(editor.retryAll(Order.class.getName())).hasValue(1);
+        assertThat(editor.retryAll(Order.class.getName())).isOne();
         assertThat(space.contents(ORDERS)).containsExactly(new Order(1), new Order(4));
         assertThatThrownBy(() -> editor.runSchedule("daily")).hasMessageContaining("no schedule");
     }

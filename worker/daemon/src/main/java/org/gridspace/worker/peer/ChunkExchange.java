@@ -27,7 +27,6 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.wire.ChunkRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,10 +79,9 @@ public final class ChunkExchange implements AutoCloseable {
         timer.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns whether a list of blobs is suitable for {@link #download}, by its size and by the space's version. */
+    /** Returns whether a list of blobs is suitable for {@link #download}, by its size and the space's distance. */
     public static boolean canShare(SpaceClient client, List<BlobReference> blobs) {
-        return client.version() >= ChunkRequest.GetAny.SINCE
-                && !client.isNear()
+        return !client.isNear()
                 && blobs.stream().mapToDouble(BlobReference::chunkCount).sum() <= MAX_CHUNKS
                 && blobs.stream().mapToLong(BlobReference::length).sum() >= MIN_BYTES;
     }

@@ -177,10 +177,6 @@ final class JobTimingWriter {
 
     @GuardedBy("this")
     private CompletableFuture<?> write(CompletableFuture<?> after, SpaceClient client, boolean isStopping) {
-        if (!SpaceClockEstimate.isAvailable(client)) { // the space would not limit the entries
-            buffer = new TimingBuffer();
-            return after;
-        }
         return after.handle((done, failure) -> client)
                 .thenComposeAsync(clock::update, threads)
                 .thenComposeAsync(known -> send(client, isStopping), threads);
