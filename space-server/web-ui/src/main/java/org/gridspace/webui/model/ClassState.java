@@ -12,10 +12,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.AccountFigures;
+import org.gridspace.insight.AccountFigures.Part;
+import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Story;
+import org.gridspace.insight.Trend;
 
 /**
  * The figures of all versions of one of the user's entry classes, at one poll. Immutable.
@@ -78,6 +83,39 @@ record ClassState(
 
     long ready() {
         return sum(type -> type.entries() - type.held());
+    }
+
+    /** Returns the account of a class for which the space reports none, because it has too many classes. */
+    AccountFigures countsOnly(long nowMillis) {
+        var sizes = new AccountFigures.Sizes(
+                ready(), held(), sum(Answer.TypeFigures::delayed), sum(Answer.TypeFigures::dead));
+        State ofReady = isData() ? State.DATA : pausedClass().isEmpty() ? State.BUSY : State.PAUSED;
+        List<Part> parts = Stream.of(
+                        part(State.RUNNING, sizes.held(), nowMillis),
+                        part(State.PLANNED, sizes.delayed(), 0),
+                        part(State.DEAD, sizes.dead(), nowMillis),
+                        part(ofReady, sizes.ready(), nowMillis))
+                .filter(part -> part.count() > 0)
+                .toList();
+        return new AccountFigures(
+                className,
+                sum(Answer.TypeFigures::bytes),
+                sizes,
+                false,
+                parts,
+                List.of(),
+                AccountFigures.Keys.NONE,
+                List.of(),
+                0,
+                pausedClass(),
+                limit(),
+                Trend.UNKNOWN,
+                AccountFigures.Attempts.NONE,
+                0);
+    }
+
+    private static Part part(State state, long count, long millis) {
+        return new Part(state, false, count, millis, 0, Cell.NULL, AccountFigures.Consumer.NONE);
     }
 
     /** Returns the host's samples of all versions, oldest first, and then the present. */

@@ -100,10 +100,7 @@ final class QueueMonitor {
             long written = state.sum(type -> counter.of(type.type()).written());
             history.add(state, written, poll.types, isComparable, nowMillis);
             history.dateOldest(state, poll.flows.sinceMillis());
-            figures.add(reported.computeIfAbsent(
-                    state.className(),
-                    absent -> new EstimatedAccount(state, nowMillis)
-                            .figures(history.oldestMillis(), poll.queues.sinceMillis())));
+            figures.add(reported.computeIfAbsent(state.className(), absent -> state.countsOnly(nowMillis)));
         }
         histories = current;
         polledMillis = nowMillis;

@@ -85,6 +85,7 @@ class OperationCounterTest {
         for (int i = 0; i < 3; i++) {
             replicas.add(new Replica(new SpaceEngine(i), 0, "host" + i));
         }
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.NEWEST));
         session = ((Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(1, 1), Long.MAX_VALUE)))
                 .session();
         for (String name : List.of("One", "Other")) {
@@ -152,7 +153,6 @@ class OperationCounterTest {
     @Test
     void writes_whileGroupsTakeTurns_doNotIncludeTheTurns() {
         begin();
-        apply(new ServiceCommand.RaiseLevel(FeatureLevel.TURNS));
         look();
         write(1);
         var template = new Template(1, PackedFields.pack(new byte[1][]));
@@ -212,23 +212,10 @@ class OperationCounterTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void leadersThatChange_countEverythingOnce(long seed) throws IOException {
-        changeLeaders(seed, 3);
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void leadersThatChange_belowLevel3_missTakesOnlyWhenTheirStartsDiffer(long seed) throws IOException {
-        changeLeaders(seed, 2);
-    }
-
-    private void changeLeaders(long seed, int level) throws IOException {
         var random = new Random(seed);
         begin();
-        apply(new ServiceCommand.RaiseLevel(level));
         look();
-        long since = 0;
         for (int i = 0; i < 200; i++) {
-            long missed = taken - counter.total().taken();
             for (int each = random.nextInt(50); each > 0; each--) {
                 int type = 1 + random.nextInt(2);
                 switch (random.nextInt(3)) {
@@ -238,9 +225,6 @@ class OperationCounterTest {
                 }
             }
             look();
-            boolean countsAlike = replicas.get(leader).since == since;
-            since = replicas.get(leader).since;
-            assertThat(counter.total().taken()).isBetween(countsAlike ? taken - missed : 0, taken);
             if (random.nextInt(5) == 0) {
                 leader = random.nextInt(replicas.size());
             } else if (random.nextInt(5) == 0) {
@@ -248,7 +232,7 @@ class OperationCounterTest {
                 replace(other);
             }
             assertThat(counter.total().written()).isEqualTo(written);
-            assertThat(counter.total().taken()).isBetween(level < 3 ? 0 : taken, taken);
+            assertThat(counter.total().taken()).isEqualTo(taken);
             assertThat(counter.total().read()).isLessThanOrEqualTo(read);
         }
         assertThat(counter.total().read()).isPositive();

@@ -9,18 +9,24 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.AccountFigures;
+import org.gridspace.insight.AccountFigures.Consumer;
+import org.gridspace.insight.AccountFigures.Part;
+import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
+import org.gridspace.insight.Trend;
 import org.gridspace.webui.model.SpaceOverview.Notice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests rates and trends on the figures that a host of feature level 7 reports for a queue that follows a script, with a clock of its own. */
+/** Tests rates and trends on the figures that a host reports for a queue that follows a script, with a clock of its own. */
 class QueueMonitorTest {
     private static final long START = 1_000_000;
     private static final Map<Integer, EntryType> TYPES =
@@ -40,7 +46,7 @@ class QueueMonitorTest {
     private long dead;
     private long failed;
     private int slots;
-    private int level = 7;
+    private boolean isReported = true;
 
     private QueueSummary poll(long second, long written, long ready, long delayed) {
         long now = START + second * 1_000;
@@ -61,17 +67,52 @@ class QueueMonitorTest {
                 FlowFigures.Failures.NONE,
                 blocked,
                 samples);
+        var state = new ClassState("shop.Order", List.of(type), List.of(queue), List.of(flow), throttles);
         counter.update(figures, "");
         QueueMonitor.Result result = monitor.update(
                 "shop",
                 new QueueMonitor.Poll(
                         figures,
-                        new Answer.Queues(term, level < 6 ? List.of() : List.of(queue)),
-                        new Answer.Flows(term, level < 7 ? List.of() : List.of(flow), throttles),
-                        new Answer.Accounts(now, List.of(), Answer.Shortage.NONE, "", 0),
+                        new Answer.Queues(term, isReported ? List.of(queue) : List.of()),
+                        new Answer.Flows(term, isReported ? List.of(flow) : List.of(), throttles),
+                        new Answer.Accounts(
+                                now,
+                                isReported ? List.of(account(state, now)) : List.of(),
+                                Answer.Shortage.NONE,
+                                "",
+                                0),
                         TYPES));
         findings = List.copyOf(result.alerts());
         return result.queues().get(0);
+    }
+
+    /** Returns the account of a queue whose consumers want all entries. */
+    private AccountFigures account(ClassState state, long now) {
+        long since = readySince == 0 ? term : readySince;
+        State ofReady = state.pausedClass().isEmpty() ? State.BUSY : State.PAUSED;
+        List<Part> parts = Stream.of(
+                        new Part(State.RUNNING, false, held, now, 0, Cell.NULL, Consumer.NONE),
+                        new Part(State.DEAD, false, dead, now, 5, Cell.NULL, Consumer.NONE),
+                        new Part(State.DEAD, true, blocked.entries(), since, 5, Cell.NULL, Consumer.NONE),
+                        new Part(ofReady, false, state.ready() - blocked.entries(), since, 7, Cell.NULL, Consumer.NONE))
+                .filter(part -> part.count() > 0)
+                .toList();
+        Trend trend = Trend.of(state.samples(now), state.ready() == 0 ? 0 : now - since, 0, 0);
+        return new AccountFigures(
+                state.className(),
+                0,
+                state.countsOnly(now).sizes(),
+                true,
+                parts,
+                List.of(),
+                AccountFigures.Keys.NONE,
+                List.of(),
+                slots,
+                state.pausedClass(),
+                state.limit(),
+                trend,
+                AccountFigures.Attempts.NONE,
+                0);
     }
 
     /** Runs a queue with the given arrivals in each second, and returns the findings of the seconds that are watched. */
@@ -297,8 +338,8 @@ class QueueMonitorTest {
     }
 
     @Test
-    void class_onAnEarlierRelease_hasOnlyCounts() {
-        level = 5;
+    void class_beyondThoseThatTheSpaceReportsOn_hasOnlyCounts() {
+        isReported = false;
         assertThat(poll(0, 5, 5, 0))
                 .extracting(
                         QueueSummary::ready,
@@ -307,5 +348,9 @@ class QueueMonitorTest {
                         QueueSummary::consumers,
                         QueueSummary::totals)
                 .containsExactly(5L, -1L, -1, null, null);
+        assertThat(findings).isEmpty();
+        dead = 2;
+        assertThat(poll(1, 7, 5, 0).dead()).isEqualTo(2);
+        assertThat(findings).singleElement().asString().contains("dead");
     }
 }
