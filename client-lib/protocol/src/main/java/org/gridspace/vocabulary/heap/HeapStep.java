@@ -76,13 +76,9 @@ public record HeapStep(
         return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, rest, wanted, holder);
     }
 
-    /**
-     * Returns this step with the given holder. For 0, the only value that a space below feature level 3 accepts, any
-     * {@link HeapGcAction} is removed.
-     */
+    /** Returns this step with the given holder. */
     public HeapStep of(long newHolder) {
-        Wait rest = newHolder == 0 && then instanceof HeapGcAction ? new Nothing() : then;
-        return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, rest, wanted, newHolder);
+        return new HeapStep(heap, leaseMillis, epoch, held, changes, signals, releases, then, wanted, newHolder);
     }
 
     /** Returns whether this step changes, signals or pins anything, so that repeating it would be visible to others. */

@@ -7,13 +7,13 @@ import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes commands for storage in a log. A command consists of the format version, its kind, and its
- * content. A session's request is stored as its wire message ({@link WireRequestFormat}). All other commands, and requests
- * below feature level 3, use a {@link LoggedCommandFormat} for their kind. {@code docs/internals/formats/storage-format.md} describes the format.
+ * content. A session's request is stored as its wire message ({@link WireRequestFormat}). All other commands use a
+ * {@link LoggedCommandFormat} for their kind, as do the requests that were logged below feature level 3.
+ * {@code docs/internals/formats/storage-format.md} describes the format.
  *
  * <p>The encoding is canonical: a command always has the same bytes, and they decode to the same command. The meaning
  * of stored bytes never changes. If the content of a kind of command has to change, the new form gets a new kind
@@ -43,35 +43,31 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     private static void register(LoggedCommandFormat form) {
-        if (BY_KIND[form.kind()] != null || BY_TYPE.put(form.type(), form) != null) {
-            throw new IllegalStateException("duplicate command format for " + form.type() + " or kind " + form.kind());
+        LoggedCommandFormat.Writer writer = form.writer();
+        if (BY_KIND[form.kind()] != null || writer != null && BY_TYPE.put(writer.type(), form) != null) {
+            throw new IllegalStateException("duplicate command format of kind " + form.kind());
         }
         BY_KIND[form.kind()] = form;
     }
 
-    /** Writes a command in the format of its kind. */
-    static void encode(Command command, ByteSink sink) {
-        LoggedCommandFormat form = BY_TYPE.get(LoggedCommandFormat.typeOf(command));
-        if (form == null) {
-            throw new IllegalStateException(
-                    "no command format is registered for " + LoggedCommandFormat.typeOf(command));
-        }
-        sink.u8(VERSION);
-        sink.u8(form.kind());
-        form.writer().accept(command, sink);
-    }
-
     /**
-     * Encodes a command so that all replicas of a space at the given feature level can read it.
+     * Encodes a command.
      *
      * @throws IllegalArgumentException if a value in the command is larger than a client can send
      */
-    public static byte[] encode(Command command, int level) {
-        if (command instanceof Command.OfSession asked && WireRequestFormat.isFor(asked.request(), level)) {
+    public static byte[] encode(Command command) {
+        if (command instanceof Command.OfSession asked && WireRequestFormat.isFor(asked.request())) {
             return WireRequestFormat.write(asked);
         }
+        LoggedCommandFormat form = BY_TYPE.get(LoggedCommandFormat.typeOf(command));
+        if (form == null || form.writer() == null) {
+            throw new IllegalStateException(
+                    "no command format is registered for " + LoggedCommandFormat.typeOf(command));
+        }
         var sink = new ByteSink(256);
-        encode(command, sink);
+        sink.u8(VERSION);
+        sink.u8(form.kind());
+        form.writer().content().accept(command, sink);
         return sink.toByteArray();
     }
 
@@ -94,8 +90,7 @@ public final class CommandCodec {
             throw source.malformed("unknown command kind " + kind);
         }
         Command command = form.reader().read(source);
-        if (command instanceof Command.OfSession asked
-                && WireRequestFormat.isFor(asked.request(), FeatureLevel.FIRST)) {
+        if (command instanceof Command.OfSession asked && asked.request().since() >= WireRequestFormat.SINCE) {
             throw source.malformed("this request is valid only as a wire message in the log");
         }
         return command;

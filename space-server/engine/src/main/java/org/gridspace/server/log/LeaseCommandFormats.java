@@ -17,35 +17,16 @@ import org.jspecify.annotations.Nullable;
 /** Log formats of the commands for leases, match sets, registrations and events. */
 final class LeaseCommandFormats {
     static final List<LoggedCommandFormat> ALL = List.of(
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     30,
-                    Request.RenewLease.class,
-                    (request, sink) -> {
-                        sink.constant(request.kind());
-                        sink.number(request.id());
-                        sink.number(request.leaseMillis());
-                    },
                     (sequence, source) -> new Request.RenewLease(
                             sequence, source.constant(LeaseKind.values()), source.number(), source.number())),
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     31,
-                    Request.CancelLease.class,
-                    (request, sink) -> {
-                        sink.constant(request.kind());
-                        sink.number(request.id());
-                    },
                     (sequence, source) ->
                             new Request.CancelLease(sequence, source.constant(LeaseKind.values()), source.number())),
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     32,
-                    Request.OpenContents.class,
-                    (request, sink) -> {
-                        sink.number(request.transaction());
-                        StoredValueCodec.templates(request.templates(), sink);
-                        sink.number(request.leaseMillis());
-                        sink.number(request.maxEntries());
-                        sink.number(request.count());
-                    },
                     (sequence, source) -> new Request.OpenContents(
                             sequence,
                             source.number(),
@@ -53,25 +34,12 @@ final class LeaseCommandFormats {
                             source.number(),
                             source.number(),
                             source.int32("count"))),
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     33,
-                    Request.ReadContents.class,
-                    (request, sink) -> {
-                        sink.number(request.contents());
-                        sink.number(request.afterEntryId());
-                        sink.number(request.count());
-                    },
                     (sequence, source) -> new Request.ReadContents(
                             sequence, source.number(), source.number(), source.int32("count"))),
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     34,
-                    Request.Register.class,
-                    (request, sink) -> {
-                        sink.number(request.transaction());
-                        sink.constant(request.kind());
-                        StoredValueCodec.templates(request.templates(), sink);
-                        sink.number(request.leaseMillis());
-                    },
                     (sequence, source) -> new Request.Register(
                             sequence,
                             source.number(),
@@ -109,14 +77,8 @@ final class LeaseCommandFormats {
                         sink.number(command.upTo());
                     },
                     source -> new IdempotentCommand.AcknowledgeEvents(source.number(), source.number())),
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     38,
-                    Request.InheritRegistrations.class,
-                    (request, sink) -> {
-                        sink.u64(request.idHigh());
-                        sink.u64(request.idLow());
-                        sink.number(request.eventsArrived());
-                    },
                     (sequence, source) ->
                             new Request.InheritRegistrations(sequence, source.u64(), source.u64(), source.number())));
 

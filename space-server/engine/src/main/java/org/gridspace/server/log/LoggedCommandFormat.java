@@ -7,16 +7,24 @@ import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.wire.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The writer and reader for one kind of command in the log.
+ * The reader and writer for one kind of command in the log.
  *
  * @param kind the number of the kind, from 1 to 255, which is never reused
- * @param type the command's record class, or the request's class for a session's command
- * @param writer writes the command's content
  * @param reader reads the command's content
+ * @param writer null if only the logs of earlier releases contain this kind
  */
-record LoggedCommandFormat(int kind, Class<?> type, BiConsumer<Command, ByteSink> writer, Reader<Command> reader) {
+record LoggedCommandFormat(
+        int kind, Reader<Command> reader, @Nullable Writer writer) {
+    /**
+     * Writes the content of a command.
+     *
+     * @param type the command's record class, or the request's class for a session's command
+     */
+    record Writer(Class<?> type, BiConsumer<Command, ByteSink> content) {}
+
     /** Reads the content of a command. */
     @FunctionalInterface
     interface Reader<C> {
@@ -32,21 +40,26 @@ record LoggedCommandFormat(int kind, Class<?> type, BiConsumer<Command, ByteSink
     static <C extends Command> LoggedCommandFormat of(
             int kind, Class<C> type, BiConsumer<C, ByteSink> writer, Reader<C> reader) {
         return new LoggedCommandFormat(
-                kind, type, (command, sink) -> writer.accept(type.cast(command), sink), reader::read);
+                kind, reader::read, new Writer(type, (command, sink) -> writer.accept(type.cast(command), sink)));
     }
 
     /** Creates the format of a request, which starts with the session number and the sequence number. */
     static <O extends Operation> LoggedCommandFormat ofRequest(
             int kind, Class<O> type, BiConsumer<O, ByteSink> writer, RequestReader<O> reader) {
-        return new LoggedCommandFormat(
-                kind,
-                type,
-                (command, sink) -> {
-                    var asked = (Command.OfSession) command;
-                    StoredValueCodec.origin(asked.origin(), sink);
-                    writer.accept(type.cast(asked.request()), sink);
-                },
-                source -> new Command.OfSession(source.number(), reader.read(source.number(), source)));
+        return new LoggedCommandFormat(kind, withOrigin(reader), new Writer(type, (command, sink) -> {
+            var asked = (Command.OfSession) command;
+            StoredValueCodec.origin(asked.origin(), sink);
+            writer.accept(type.cast(asked.request()), sink);
+        }));
+    }
+
+    /** Like {@link #ofRequest}, for a request that is now written as a {@link WireRequestFormat wire message}. */
+    static LoggedCommandFormat ofOldRequest(int kind, RequestReader<? extends Operation> reader) {
+        return new LoggedCommandFormat(kind, withOrigin(reader), null);
+    }
+
+    private static Reader<Command> withOrigin(RequestReader<? extends Operation> reader) {
+        return source -> new Command.OfSession(source.number(), reader.read(source.number(), source));
     }
 
     /** Returns the record class by which a command's format is looked up. */

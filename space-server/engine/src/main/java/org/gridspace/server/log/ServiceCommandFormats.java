@@ -78,17 +78,8 @@ final class ServiceCommandFormats {
                     IdempotentCommand.TakeCensus.class,
                     (command, sink) -> sink.number(command.session()),
                     source -> new IdempotentCommand.TakeCensus(source.number())),
-            LoggedCommandFormat.ofRequest(
+            LoggedCommandFormat.ofOldRequest(
                     10,
-                    Request.OpenScope.class,
-                    (request, sink) -> {
-                        sink.u64(request.idHigh());
-                        sink.u64(request.idLow());
-                        sink.number(request.leaseMillis());
-                        sink.number(request.transaction());
-                        sink.string(request.field(), EntryType.MAX_NAME_LENGTH);
-                        sink.number(request.longestLeaseMillis());
-                    },
                     (sequence, source) -> new Request.OpenScope(
                             sequence,
                             source.u64(),

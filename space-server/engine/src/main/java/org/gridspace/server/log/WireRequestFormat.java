@@ -20,19 +20,19 @@ final class WireRequestFormat {
     /** The command kind of this format. */
     static final int KIND = 100;
 
-    /** The feature level from which all replicas can read this format. */
-    private static final int MIN_FEATURE_LEVEL = 3;
+    /** The feature level that introduced this format. Requests of this and later versions have never had another. */
+    static final int SINCE = 3;
 
     private static final int INITIAL_CAPACITY = 320;
 
     private WireRequestFormat() {}
 
     /**
-     * Returns whether a request is stored in this format at the given feature level. {@code DeliverDirectly} never is,
+     * Returns whether a request is stored in this format. {@code DeliverDirectly} never is,
      * because the log must also store the client's address, which the message lacks.
      */
-    static boolean isFor(Operation request, int level) {
-        return Math.max(level, request.since()) >= MIN_FEATURE_LEVEL && !(request instanceof Request.DeliverDirectly);
+    static boolean isFor(Operation request) {
+        return !(request instanceof Request.DeliverDirectly);
     }
 
     static byte[] write(Command.OfSession command) {
@@ -50,9 +50,7 @@ final class WireRequestFormat {
         ByteBuffer message = source.view(source.remaining());
         try {
             var in = new WireReader(message.array(), message.position(), message.remaining());
-            if (RequestCodec.readMessage(in) instanceof Operation request
-                    && isFor(request, MIN_FEATURE_LEVEL)
-                    && session >= 0) {
+            if (RequestCodec.readMessage(in) instanceof Operation request && isFor(request) && session >= 0) {
                 return new Command.OfSession(session, request);
             }
         } catch (WireFormatException e) {

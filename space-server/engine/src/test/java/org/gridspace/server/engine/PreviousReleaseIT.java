@@ -73,21 +73,16 @@ class PreviousReleaseIT {
         }
 
         void apply(Command command, long moment) {
-            List<String> said = previous.apply(encode(command), moment);
+            if (!hasEncoding(command)) {
+                return;
+            }
+            List<String> said = previous.apply(CommandCodec.encode(command), moment);
             assertThat(Witness.apply(present, command, moment))
                     .as("%s, command %d: %s", name, commands, command)
                     .isEqualTo(said);
             if (++commands % BETWEEN_IMAGES == 0) {
                 compareImages();
             }
-        }
-
-        /**
-         * Encodes a command. Some random requests are deliberately invalid and have no wire encoding, so they use the
-         * format of feature level 2.
-         */
-        private byte[] encode(Command command) {
-            return CommandCodec.encode(command, hasEncoding(command, present.level()) ? present.level() : 2);
         }
 
         void compareImages() {
@@ -97,9 +92,10 @@ class PreviousReleaseIT {
         }
     }
 
-    private static boolean hasEncoding(Command command, int level) {
+    /** Some random requests are deliberately invalid. They have no wire encoding, so no log can contain them. */
+    private static boolean hasEncoding(Command command) {
         try {
-            CommandCodec.decode(CommandCodec.encode(command, level));
+            CommandCodec.decode(CommandCodec.encode(command));
             return true;
         } catch (IllegalArgumentException | MalformedBytesException noMessage) {
             return false;
@@ -133,10 +129,8 @@ class PreviousReleaseIT {
         List<EntryType> types = hasVersions ? CommandSource.VERSIONS : CommandSource.TYPES;
         var source = new CommandSource(new Random(seed), reference, types, hasVersions ? 50 : 0);
         BiConsumer<Command, Long> both = (command, moment) -> {
-            if (command instanceof Command.OfSession newer
-                    && newer.request().since() > 2
-                    && !hasEncoding(command, level)) {
-                return; // no log can contain it, because it has no format of feature level 2 either
+            if (!hasEncoding(command)) {
+                return;
             }
             Outcome outcome = reference.apply(command, moment, (request, completed) -> {});
             pair.apply(command, moment);

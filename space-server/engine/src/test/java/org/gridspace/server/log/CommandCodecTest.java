@@ -3,6 +3,7 @@ package org.gridspace.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -11,9 +12,7 @@ import java.util.Random;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.ServiceCommand;
-import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -35,38 +34,51 @@ class CommandCodecTest {
      * change.
      */
     @Test
-    void samples_haveTheirGoldenBytes() throws Exception {
-        var lines = new StringBuilder();
-        for (Command command : CommandSamples.all()) {
-            String name = LoggedCommandFormat.typeOf(command).getSimpleName();
-            String hex = HexFormat.of().formatHex(encode(command));
-            lines.append(name).append(": ").append(hex).append('\n');
+    void goldenBytes_areReadAsTheSamples() throws Exception {
+        List<byte[]> golden = golden();
+        List<Command> samples = CommandSamples.all();
+        assertThat(golden).hasSameSizeAs(samples);
+        for (int i = 0; i < golden.size(); i++) {
+            assertThat(RandomCommands.same(CommandCodec.decode(golden.get(i)), samples.get(i)))
+                    .as("%s", samples.get(i))
+                    .isTrue();
+            assertCanonical(golden.get(i));
         }
-        assertThat(lines.toString()).isEqualTo(CommandSamples.golden("commands-1.txt"));
+    }
+
+    /** Returns the bytes of each sample in the oldest format that it has had. */
+    private static List<byte[]> golden() throws IOException {
+        return CommandSamples.golden("commands-1.txt")
+                .lines()
+                .map(line -> HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)))
+                .toList();
     }
 
     private static byte[] encode(Command command) {
-        return CommandCodec.encode(command, FeatureLevel.FIRST);
+        return CommandCodec.encode(command);
     }
 
+    /** Decodes a command, which must be encoded as the same bytes unless its format is no longer written. */
     private static void assertCanonical(byte[] bytes) throws MalformedBytesException {
         Command read = CommandCodec.decode(bytes);
-        assertThat(CommandCodec.encode(
-                        read, bytes[1] == WireRequestFormat.KIND ? FeatureLevel.NEWEST : FeatureLevel.FIRST))
-                .isEqualTo(bytes);
-    }
-
-    @Test
-    void samples_readBack_areTheSame() throws Exception {
-        for (Command command : CommandSamples.all()) {
-            assertReadBack(command, "sample");
+        if (bytes[1] == WireRequestFormat.KIND || !isWireMessage(read)) {
+            assertThat(encode(read)).isEqualTo(bytes);
         }
     }
 
+    private static boolean isWireMessage(Command command) {
+        return command instanceof Command.OfSession asked && WireRequestFormat.isFor(asked.request());
+    }
+
+    /** Leaves out the requests of the first two versions, for which the generator ignores the limits of the wire. */
     @Test
     void randomCommands_readBack_areTheSame() throws Exception {
         for (int i = 0; i < ROUNDS; i++) {
-            assertReadBack(new RandomCommands(new Random(SEED + i)).next(), "seed " + (SEED + i));
+            Command command = new RandomCommands(new Random(SEED + i)).next();
+            if (!isWireMessage(command)
+                    || ((Command.OfSession) command).request().since() >= WireRequestFormat.SINCE) {
+                assertReadBack(command, "seed " + (SEED + i));
+            }
         }
     }
 
@@ -80,9 +92,8 @@ class CommandCodecTest {
     }
 
     @Test
-    void cutCommand_isMalformedAtItsEnd() {
-        for (Command command : CommandSamples.all()) {
-            byte[] bytes = encode(command);
+    void cutCommand_isMalformedAtItsEnd() throws IOException {
+        for (byte[] bytes : golden()) {
             for (int length = 0; length < bytes.length; length++) {
                 byte[] cut = Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> CommandCodec.decode(cut))
@@ -103,12 +114,12 @@ class CommandCodecTest {
 
     /** Corrupted bytes must either be rejected or decode to a command that has exactly this encoding. */
     @Test
-    void changedBytes_areRefusedOrAnotherCommand() {
+    void changedBytes_areRefusedOrAnotherCommand() throws IOException {
         var random = new Random(SEED);
-        List<Command> samples = CommandSamples.all();
+        List<byte[]> samples = golden();
         int refused = 0;
         for (int i = 0; i < ROUNDS * 5; i++) {
-            byte[] bytes = encode(samples.get(random.nextInt(samples.size())));
+            byte[] bytes = samples.get(random.nextInt(samples.size())).clone();
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
             }
@@ -165,9 +176,10 @@ class CommandCodecTest {
     }
 
     @Test
-    void largerEntryThanAny_isNotWritten() {
-        var entry = new NewEntry(1, new byte[PackedFields.MAX_BYTES + 1], 1);
-        assertThatThrownBy(() -> encode(new Command.Origin(1, 1).asks(n -> new Request.Write(n, 0, entry))))
+    void largerValueThanAny_isNotWritten() {
+        var listener = new byte[PackedFields.MAX_BYTES + 1];
+        assertThatThrownBy(() -> encode(new Command.Origin(1, 1)
+                        .asks(n -> new Request.DeliverDirectly(n, 1, "", listener, new byte[0]))))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

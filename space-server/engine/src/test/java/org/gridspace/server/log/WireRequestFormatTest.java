@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Random;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
@@ -34,15 +33,14 @@ class WireRequestFormatTest {
     }
 
     private static byte[] logged(Operation request) {
-        return CommandCodec.encode(new Command.OfSession(SESSION, request), FeatureLevel.NEWEST);
+        return CommandCodec.encode(new Command.OfSession(SESSION, request));
     }
 
     /** Returns the sample requests that a client can send, plus a valid substitute for the ReadContents sample. */
     private static List<Operation> requests() {
         List<Operation> all = new ArrayList<>(List.of(new Request.ReadContents(300, 4, 1_000_000, 256)));
         for (Command command : CommandSamples.all()) {
-            if (command instanceof Command.OfSession asked
-                    && WireRequestFormat.isFor(asked.request(), FeatureLevel.NEWEST)) {
+            if (command instanceof Command.OfSession asked && WireRequestFormat.isFor(asked.request())) {
                 Operation request = asked.request();
                 boolean isNegative = request instanceof Request.ReadContents read && read.count() < 0
                         || request instanceof Request.Match match && match.timeoutMillis() < 0;
@@ -70,14 +68,6 @@ class WireRequestFormatTest {
         assertThat(lines.toString()).isEqualTo(CommandSamples.golden("commands-3.txt"));
     }
 
-    @Test
-    void requests_belowTheLevel_haveFormsThatEarlierReleasesRead() {
-        for (Operation request : requests()) {
-            byte[] bytes = CommandCodec.encode(new Command.OfSession(SESSION, request), 2);
-            assertThat(bytes[1] == WireRequestFormat.KIND).as("%s", request).isEqualTo(request.since() > 2);
-        }
-    }
-
     /** A log entry that a replica cannot read would stop the space permanently. */
     @Test
     void whateverTheWireAccepts_isKeptAsItCameAndReadAgain() throws Exception {
@@ -89,7 +79,7 @@ class WireRequestFormatTest {
             for (int changes = random.nextInt(3); changes > 0; changes--) {
                 sent[random.nextInt(sent.length)] = (byte) random.nextInt(256);
             }
-            if (received(sent) instanceof Operation request && WireRequestFormat.isFor(request, FeatureLevel.NEWEST)) {
+            if (received(sent) instanceof Operation request && WireRequestFormat.isFor(request)) {
                 byte[] bytes = logged(request);
                 assertThat(Arrays.copyOfRange(bytes, 3, bytes.length))
                         .as("seed %d, round %d", SEED, i)
@@ -117,7 +107,7 @@ class WireRequestFormatTest {
         var write = new Request.WriteBatch(1, 0, Collections.nCopies(64, entry));
         byte[] bytes = logged(new Request.Guarded(List.of(new Request.Guard("scene", 1)), write));
         assertThat(bytes.length).isGreaterThan(WireLimits.FRAME_BYTES);
-        assertThat(Arrays.equals(CommandCodec.encode(CommandCodec.decode(bytes), FeatureLevel.NEWEST), bytes))
+        assertThat(Arrays.equals(CommandCodec.encode(CommandCodec.decode(bytes)), bytes))
                 .isTrue();
     }
 

@@ -20,7 +20,7 @@ class EntryFormatTest {
         LogBatch batch = LogBatch.collecting(0);
         for (int i = 1; i <= commands; i++) {
             Command command = Journal.command(i, bytes);
-            batch.add(command, 100 + i, format.encode(command, 1), (outcome, now) -> {});
+            batch.add(command, 100 + i, format.encode(command), (outcome, now) -> {});
         }
         return batch;
     }

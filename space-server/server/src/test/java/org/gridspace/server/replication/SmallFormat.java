@@ -9,7 +9,7 @@ import org.gridspace.wire.Request;
 /** Encodes the two kinds of commands that the replication tests use. */
 final class SmallFormat implements CommandFormat {
     @Override
-    public byte[] encode(Command command, int level) {
+    public byte[] encode(Command command) {
         byte[] fields = command instanceof Command.OfSession asked && asked.request() instanceof Request.Write write
                 ? write.entry().fields()
                 : new byte[0];

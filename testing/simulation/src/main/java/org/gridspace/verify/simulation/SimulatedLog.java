@@ -59,7 +59,7 @@ final class SimulatedLog implements CommandLog {
         if (closed || !leads) {
             return;
         }
-        var slot = new SimulatedLogEntry(command, replica.level(), nowMillis);
+        var slot = new SimulatedLogEntry(command, nowMillis);
         receivers.put(slot, receiver);
         uncommitted.add(slot);
         nextCommitNanos = Math.max(nextCommitNanos, kernel.nowNanos() + kernel.around(COMMIT_MICROS) * 1000);

@@ -9,8 +9,8 @@ final class SimulatedLogEntry {
     private final byte[] bytes;
     private final long stampMillis;
 
-    SimulatedLogEntry(Command command, int level, long stampMillis) {
-        this.bytes = CommandCodec.encode(command, level);
+    SimulatedLogEntry(Command command, long stampMillis) {
+        this.bytes = CommandCodec.encode(command);
         this.stampMillis = stampMillis;
     }
 

@@ -31,16 +31,6 @@ public final class StoredHeapCodec {
         return new HeapId(source.u64(), source.u64());
     }
 
-    /** Writes the contents of parts of a node. */
-    public static void parts(List<HeapPart> parts, ByteSink sink) {
-        sink.number(parts.size());
-        for (HeapPart part : parts) {
-            sink.number(part.at());
-            sink.flag(part.bound());
-            sink.bytes(part.bytes(), HeapLimits.SLOT);
-        }
-    }
-
     /** Reads the contents of parts of a node. */
     public static List<HeapPart> parts(ByteSource source) throws MalformedBytesException {
         int count = source.count(MIN_PART_BYTES, "parts");

@@ -121,14 +121,6 @@ public final class StoredValueCodec {
         return last + step;
     }
 
-    /** Writes a list of new entries. */
-    public static void entries(List<NewEntry> entries, ByteSink sink) {
-        sink.number(entries.size());
-        for (NewEntry entry : entries) {
-            entry(entry, sink);
-        }
-    }
-
     /** Reads a list of new entries. */
     public static List<NewEntry> entries(ByteSource source) throws MalformedBytesException {
         int count = source.count(MIN_ENTRY_BYTES, "entries");
@@ -139,26 +131,11 @@ public final class StoredValueCodec {
         return entries;
     }
 
-    /** Writes a new entry. */
-    public static void entry(NewEntry entry, ByteSink sink) {
-        sink.number(entry.typeId());
-        sink.number(entry.leaseMillis());
-        fields(entry.fields(), sink);
-    }
-
     /** Reads a new entry. */
     public static NewEntry entry(ByteSource source) throws MalformedBytesException {
         int type = source.int32("type");
         long lease = source.number();
         return new NewEntry(type, fields(source), lease);
-    }
-
-    /** Writes templates. */
-    public static void templates(List<Template> templates, ByteSink sink) {
-        sink.number(templates.size());
-        for (Template template : templates) {
-            template(template, sink);
-        }
     }
 
     /** Reads templates. */

@@ -9,8 +9,8 @@ public interface CommandFormat {
     /** The format used in production. */
     CommandFormat STANDARD = new CommandFormat() {
         @Override
-        public byte[] encode(Command command, int level) {
-            return CommandCodec.encode(command, level);
+        public byte[] encode(Command command) {
+            return CommandCodec.encode(command);
         }
 
         @Override
@@ -19,8 +19,8 @@ public interface CommandFormat {
         }
     };
 
-    /** Encodes a command for a space at the given feature level. The encoding is deterministic. */
-    byte[] encode(Command command, int level);
+    /** Encodes a command. The encoding is deterministic. */
+    byte[] encode(Command command);
 
     /**
      * Decodes a command.
