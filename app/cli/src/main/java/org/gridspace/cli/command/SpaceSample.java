@@ -35,7 +35,8 @@ final class SpaceSample {
                         .toList()
                 : List.of(grid.awaitSpace(space).address().name());
         if (names.isEmpty()) {
-            throw new CommandFailedException(ExitCode.FAILED, "no space is registered; " + GridSearch.RESTART_ADVICE);
+            throw new CommandFailedException(
+                    ExitCode.UNREACHABLE, "no space is registered; " + GridSearch.RESTART_ADVICE);
         }
         var sights = new ArrayList<SpacePoller>();
         try {
