@@ -39,16 +39,9 @@ public final class ScopedSession implements AutoCloseable {
     private static final int ENTRY_OVERHEAD = 24;
 
     private final Session session;
-    private final Session opener;
     private final Map<Long, ForwardedRequest> open = new HashMap<>();
 
-    /**
-     * Creates a scoped session.
-     *
-     * @param opener the session that opened it, which already knows the space's protocol version
-     */
-    ScopedSession(Session session, Session opener) {
-        this.opener = opener;
+    ScopedSession(Session session) {
         this.session = session;
     }
 

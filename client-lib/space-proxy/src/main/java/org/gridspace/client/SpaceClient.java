@@ -529,6 +529,6 @@ public final class SpaceClient implements AutoCloseable {
 
     /** Attaches to a scoped session that the space has opened. */
     ScopedSession attach(Session.Name name) {
-        return new ScopedSession(Session.attach(access, name), session());
+        return new ScopedSession(Session.attach(access, name));
     }
 }
