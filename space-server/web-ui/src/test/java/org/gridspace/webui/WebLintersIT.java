@@ -24,8 +24,8 @@ class WebLintersIT {
     @Test
     void sources_passTheTypeCheckerAndTheLinters() throws Exception {
         assumeTrue(
-                shell("command -v npm; node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'") == 0,
-                "Node.js 20 or later with npm is not installed");
+                shell("command -v npm; node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)'") == 0,
+                "Node.js 26 or later with npm is not installed");
 
         int exitCode = shell("""
                 tar -c --exclude node_modules web | tar -x -C "$0"
