@@ -23,7 +23,7 @@ import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the connections of a tracker's port within their {@link ConnectionLimits}. A connection is <em>pending</em>
+ * Keeps the connections of a tracker's port within their {@link TrackerPortLimits}. A connection is <em>pending</em>
  * until it ends or is allowed to stay. Confined to the port's thread.
  */
 final class Connections {
@@ -35,7 +35,7 @@ final class Connections {
     /** Enough for all workers of a lender to start at once. */
     private static final int LENDER_BURST_TOKENS = 2_000;
 
-    private final ConnectionLimits limits;
+    private final TrackerPortLimits limits;
     private final Set<Connection> pending = new LinkedHashSet<>();
     private final Set<Connection> standing = new LinkedHashSet<>();
     private final Map<String, Integer> countByMember = new HashMap<>();
@@ -45,7 +45,7 @@ final class Connections {
 
     private long unsentBytes;
 
-    Connections(ConnectionLimits limits) {
+    Connections(TrackerPortLimits limits) {
         this.limits = limits;
     }
 

@@ -53,7 +53,7 @@ final class TrackerPort implements AutoCloseable {
      * @throws java.net.BindException if the port is in use; the message names the host and the port
      */
     TrackerPort(
-            InetAddress host, int port, Identity identity, @Nullable CertificateService desk, ConnectionLimits limits)
+            InetAddress host, int port, Identity identity, @Nullable CertificateService desk, TrackerPortLimits limits)
             throws IOException {
         this.host = host;
         this.identity = identity;

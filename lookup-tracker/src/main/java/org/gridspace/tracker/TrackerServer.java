@@ -85,14 +85,14 @@ public final class TrackerServer implements AutoCloseable {
      *     renew their certificates at this tracker
      */
     public static TrackerServer start(TrackerConfig config, @Nullable CertificateService desk) throws IOException {
-        return start(config, desk, ConnectionLimits.DEFAULT, Topics::of);
+        return start(config, desk, TrackerPortLimits.DEFAULT, Topics::of);
     }
 
     /** Starts a tracker with the given limits and topics. */
     static TrackerServer start(
             TrackerConfig config,
             @Nullable CertificateService desk,
-            ConnectionLimits limits,
+            TrackerPortLimits limits,
             Function<MemberView, Map<String, Topic>> topics)
             throws IOException {
         RiverLogging.quiet();

@@ -16,7 +16,7 @@ public final class TopicClient implements AutoCloseable {
 
     private final Map<UUID, FoundMember> told = new ConcurrentHashMap<>();
     private final TrackerDiscovery search;
-    private final Subscription subscription;
+    private final TopicSubscription subscription;
 
     /** Subscribes to a topic. */
     public TopicClient(GridNetwork network, String topic, Map<String, String> parameters) {

@@ -27,19 +27,19 @@ final class KindTopic implements Topic {
     }
 
     /** Starts a tracker that has this topic besides its own. */
-    static TrackerServer tracker(TrackerConfig config, ConnectionLimits limits) throws IOException {
+    static TrackerServer tracker(TrackerConfig config, TrackerPortLimits limits) throws IOException {
         return tracker(config, limits, Map.of());
     }
 
     /** Starts a tracker that also has the given topics. */
-    static TrackerServer tracker(TrackerConfig config, ConnectionLimits limits, Map<String, Topic> more)
+    static TrackerServer tracker(TrackerConfig config, TrackerPortLimits limits, Map<String, Topic> more)
             throws IOException {
         return tracker(config, null, limits, more);
     }
 
     /** Starts a tracker that may have the certificate authority. */
     static TrackerServer tracker(
-            TrackerConfig config, CertificateService authority, ConnectionLimits limits, Map<String, Topic> more)
+            TrackerConfig config, CertificateService authority, TrackerPortLimits limits, Map<String, Topic> more)
             throws IOException {
         return TrackerServer.start(config, authority, limits, view -> {
             Map<String, Topic> topics = new HashMap<>(Topics.of(view));

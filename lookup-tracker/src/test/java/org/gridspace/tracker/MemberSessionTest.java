@@ -54,13 +54,13 @@ class MemberSessionTest {
         return resource;
     }
 
-    private TrackerServer start(ConnectionLimits limits) throws IOException {
+    private TrackerServer start(TrackerPortLimits limits) throws IOException {
         var config = new TrackerConfig(address.host(), address.port(), 0, null, List.of(Members.ownGroup()), false);
         return keep(KindTopic.tracker(config, limits));
     }
 
     private TrackerServer start() throws IOException {
-        return start(ConnectionLimits.DEFAULT);
+        return start(TrackerPortLimits.DEFAULT);
     }
 
     private RawSession raw() throws Exception {
@@ -132,7 +132,7 @@ class MemberSessionTest {
     @Test
     void subscription_oneOfTwoTrackersRemovesAMember_keepsIt() throws Exception {
         start();
-        TrackerAddress other = keep(KindTopic.tracker(TrackerConfig.loopback(), ConnectionLimits.DEFAULT))
+        TrackerAddress other = keep(KindTopic.tracker(TrackerConfig.loopback(), TrackerPortLimits.DEFAULT))
                 .address();
         Peer both = Members.peer("both");
         ServiceRegistration here = register(address, both, 300_000);
@@ -260,13 +260,13 @@ class MemberSessionTest {
 
     @Test
     void session_memberKeepsAskingButDoesNotRead_isDropped() throws Exception {
-        start(new ConnectionLimits(10, 10, 10, 2_000, Long.MAX_VALUE));
+        start(new TrackerPortLimits(10, 10, 10, 2_000, Long.MAX_VALUE));
         assertThatUnreadRepliesEndASession();
     }
 
     @Test
     void session_holdsTooMuchUnsentData_isDropped() throws Exception {
-        start(new ConnectionLimits(10, 10, 10, Long.MAX_VALUE, 100_000));
+        start(new TrackerPortLimits(10, 10, 10, Long.MAX_VALUE, 100_000));
         assertThatUnreadRepliesEndASession();
     }
 
@@ -281,7 +281,7 @@ class MemberSessionTest {
 
     @Test
     void session_trackerIsFull_isRefusedWithTheLimit() throws Exception {
-        start(new ConnectionLimits(2, 2, 2, 60_000, Long.MAX_VALUE));
+        start(new TrackerPortLimits(2, 2, 2, 60_000, Long.MAX_VALUE));
         raw();
         RawSession second = raw();
         assertThat(raw().refusal).contains("2 connections", "limit");

@@ -87,7 +87,7 @@ class RestoredAuthorityTest {
         TrackerServer tracker = KindTopic.tracker(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(Members.ownGroup()), false, identity),
                 CertificateAuthority.of(identity.credentials()).orElseThrow(),
-                new ConnectionLimits(50, 30, 20, 600_000, 4 << 20),
+                new TrackerPortLimits(50, 30, 20, 600_000, 4 << 20),
                 Map.of());
         open.push(tracker);
         return tracker;

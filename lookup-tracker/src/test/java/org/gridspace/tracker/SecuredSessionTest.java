@@ -68,7 +68,7 @@ class SecuredSessionTest {
                 List.of(Members.ownGroup()),
                 false,
                 Identity.load(folder.resolve("admin")));
-        var limits = new ConnectionLimits(5, 3, 2, 600_000, BacklogTopic.RECORD_BYTES + (4 << 20));
+        var limits = new TrackerPortLimits(5, 3, 2, 600_000, BacklogTopic.RECORD_BYTES + (4 << 20));
         tracker = KindTopic.tracker(config, limits, Map.of(BacklogTopic.NAME, new BacklogTopic()));
         open.push(tracker);
         place = new HostPort(tracker.address().host(), tracker.address().port());
@@ -182,7 +182,7 @@ class SecuredSessionTest {
         var keys = authority.own();
         InetAddress host = InetAddress.getByName(GridNetwork.LOOPBACK);
         var gate = new Semaphore(0);
-        try (var port = new TrackerPort(host, 0, Identity.of(keys), null, ConnectionLimits.DEFAULT);
+        try (var port = new TrackerPort(host, 0, Identity.of(keys), null, TrackerPortLimits.DEFAULT);
                 var stranger = new Socket(host, port.port())) {
             port.threads.handshakes.execute(gate::acquireUninterruptibly);
             port.threads.handshakes.execute(gate::acquireUninterruptibly);

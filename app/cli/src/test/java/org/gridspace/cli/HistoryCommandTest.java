@@ -64,7 +64,7 @@ class HistoryCommandTest {
             remote.client().close();
         }
         remote = new RemoteSpace(host.address(), null, Identity.ANONYMOUS);
-        remote.client().onlooker().introduceAs(program);
+        remote.client().queries().introduceAs(program);
         space = remote.typed();
     }
 
@@ -151,7 +151,7 @@ class HistoryCommandTest {
         byte[] fields = PackedFields.pack(new byte[][] {
             FieldValueTextConverter.parse("string", "A-2"), FieldValueTextConverter.parse("string", "Oak")
         });
-        assertThat(remote.client().onlooker().replace(dead, fields).get(60, TimeUnit.SECONDS))
+        assertThat(remote.client().queries().replace(dead, fields).get(60, TimeUnit.SECONDS))
                 .isPositive();
         continueAs("shipping");
 

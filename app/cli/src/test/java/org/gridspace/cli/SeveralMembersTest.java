@@ -157,8 +157,8 @@ class SeveralMembersTest {
         assertThat(((JoinAdmin) admin.getAdmin()).getLookupLocators()).hasSize(1);
         assertThatThrownBy(() -> ((JoinAdmin) user.getAdmin()).getLookupLocators())
                 .hasMessageContaining("dan", "administer");
-        assertThat(admin.client().onlooker().access("").get()).isNotEmpty();
-        assertThatThrownBy(() -> user.client().onlooker().access("dan all main").get())
+        assertThat(admin.client().queries().access("").get()).isNotEmpty();
+        assertThatThrownBy(() -> user.client().queries().access("dan all main").get())
                 .hasMessageContaining("dan", "administer");
     }
 
@@ -194,7 +194,7 @@ class SeveralMembersTest {
         assertThat(first.incrementAndGet()).isEqualTo(1);
 
         admin.client()
-                .onlooker()
+                .queries()
                 .access("role admin everything *\nida everything *\nhal read *")
                 .get();
 

@@ -155,8 +155,8 @@ public class GridspaceAutoConfiguration {
     @ConditionalOnClass(MeterRegistry.class)
     static class Metrics {
         @Bean
-        SpaceMetrics gridspaceMetrics(GridConnection connection, ObjectProvider<MeterRegistry> registry) {
-            return new SpaceMetrics(connection, registry);
+        SpaceGauges gridspaceMetrics(GridConnection connection, ObjectProvider<MeterRegistry> registry) {
+            return new SpaceGauges(connection, registry);
         }
     }
 

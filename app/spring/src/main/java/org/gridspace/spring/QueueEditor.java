@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import net.jini.core.lease.UnknownLeaseException;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.insight.Answer;
@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueEditor {
     private final SpaceClient client;
-    private final Onlooker space;
+    private final SpaceQueries space;
 
     QueueEditor(SpaceClient client) {
         this.client = client;
-        this.space = client.onlooker();
+        this.space = client.queries();
     }
 
     /** A dead entry. */

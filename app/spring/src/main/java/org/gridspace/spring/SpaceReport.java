@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gridspace.bookkeeping.ScheduledTime;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.client.account.SpaceAccount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -30,14 +30,14 @@ record SpaceReport(SpaceAccount account, List<Due> schedules, List<Answer.Thrott
 
     /** Asks the space, and blocks until it has answered. */
     static SpaceReport read(SpaceClient client) {
-        Onlooker space = client.onlooker();
+        SpaceQueries space = client.queries();
         return new SpaceReport(
                 SpaceAccount.read(client).join(),
                 schedules(space),
                 space.look(new Question.Flows(), Answer.Flows.class).join().throttles());
     }
 
-    private static List<Due> schedules(Onlooker space) {
+    private static List<Due> schedules(SpaceQueries space) {
         var all = new Filter(ScheduledTime.class.getName(), List.of());
         List<Row> rows = space.look(new Question.Browse(all, 0, false, Question.MOST_LINES), Answer.Page.class)
                 .join()
@@ -56,21 +56,22 @@ record SpaceReport(SpaceAccount account, List<Due> schedules, List<Answer.Thrott
     }
 
     /** A list cuts long values off, so such an entry is read again. */
-    private static Map<String, ?> fieldsOf(Onlooker space, Row listed) {
-        Row row = listed.cells().stream().allMatch(Cell::isWhole)
+    private static Map<String, ?> fieldsOf(SpaceQueries space, Row listed) {
+        Row row = listed.cells().stream().allMatch(FieldPreview::isWhole)
                 ? listed
                 : inspect(space, listed.entry()).orElse(listed);
-        byte[] values = PackedFields.pack(row.cells().stream().map(Cell::shown).toArray(byte[][]::new));
+        byte[] values =
+                PackedFields.pack(row.cells().stream().map(FieldPreview::shown).toArray(byte[][]::new));
         return FieldValueTextConverter.describe(new PackedEntry(typeOf(space, row.type()), values));
     }
 
     /** Returns the entry with a number, if it exists. */
-    static Optional<Row> inspect(Onlooker space, long entry) {
+    static Optional<Row> inspect(SpaceQueries space, long entry) {
         return space.look(new Question.Inspect(entry), Answer.Page.class).join().rows().stream()
                 .findFirst();
     }
 
-    static EntryType typeOf(Onlooker space, int type) {
+    static EntryType typeOf(SpaceQueries space, int type) {
         return space.typesOf(List.of(type)).join().getOrDefault(type, EntryType.ANY);
     }
 }

@@ -39,7 +39,7 @@ public final class GridContacts {
             MemberQuery.SPACES.sample(MAX_OF_A_KIND),
             MemberQuery.WORKERS.sample(MAX_OTHERS));
 
-    private volatile @Nullable Subscription pushed;
+    private volatile @Nullable TopicSubscription pushed;
     private volatile List<FoundMember> polled = List.of();
     private Set<ServiceRegistrar> polledTrackers = Set.of(); // confined to the caller of poll, as is the next field
     private long polledMillis;
@@ -100,7 +100,7 @@ public final class GridContacts {
 
     /** Returns the contacts, and records that hold only lists of trackers. */
     List<FoundMember> records() {
-        Subscription subscription = pushed;
+        TopicSubscription subscription = pushed;
         return Stream.concat(subscription == null ? Stream.empty() : subscription.members().stream(), polled.stream())
                 .toList();
     }
@@ -120,7 +120,7 @@ public final class GridContacts {
 
     /** Ends the subscription. */
     void close() {
-        Subscription subscription = pushed;
+        TopicSubscription subscription = pushed;
         if (subscription != null) {
             subscription.close();
         }

@@ -40,7 +40,7 @@ public final class GridDiscovery implements AutoCloseable {
     private final Map<UUID, FoundMember> seen = new ConcurrentHashMap<>();
 
     /** The copy of the trackers' lists, if this discovery keeps one. */
-    private volatile @Nullable Subscription followed;
+    private volatile @Nullable TopicSubscription followed;
 
     private @Nullable SpaceWatcher watch;
 
@@ -134,7 +134,7 @@ public final class GridDiscovery implements AutoCloseable {
     }
 
     private TrackerClient.MemberList query(MemberQuery query, long firstNanos) {
-        Subscription copy = followed;
+        TopicSubscription copy = followed;
         if (copy == null || !copy.isLive() || !search.plainRegistrars().isEmpty()) {
             return search.queryMembers(query, firstNanos);
         }

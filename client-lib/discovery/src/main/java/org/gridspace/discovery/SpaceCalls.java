@@ -19,7 +19,7 @@ public final class SpaceCalls implements AutoCloseable {
     private final SpaceWatcher watcher;
     private final SpaceWatcher.Observer observer = this::refresh;
     private final Consumer<Listing> listener;
-    private final Subscription subscription;
+    private final TopicSubscription subscription;
     private List<FoundMember> listed = List.of(); // guarded by this, as is the next field
     private boolean isClosed;
 

@@ -16,7 +16,7 @@ final class SpaceListObserver implements SpaceWatcher.Observer, AutoCloseable {
     private final GridDiscovery discovery;
     private final SpaceWatcher watcher;
     private final Consumer<List<FoundSpace>> listener;
-    private final Subscription subscription;
+    private final TopicSubscription subscription;
     private Set<SpaceAddress> pushed = Set.of(); // guarded by this, as is the next field
     private boolean wasLive;
     private @Nullable List<SpaceAddress> reported; // confined to the watcher's thread

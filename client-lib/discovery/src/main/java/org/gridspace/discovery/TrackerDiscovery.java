@@ -120,7 +120,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     }
 
     /** Subscribes to a topic at every present and future Gridspace tracker. Does not block. */
-    Subscription subscribe(String topic, Map<String, String> parameters, Subscription.Listener listener) {
+    TopicSubscription subscribe(String topic, Map<String, String> parameters, TopicSubscription.Listener listener) {
         return listeners.subscribe(topic, parameters, listener);
     }
 

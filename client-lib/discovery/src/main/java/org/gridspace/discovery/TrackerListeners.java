@@ -27,7 +27,7 @@ final class TrackerListeners implements AutoCloseable {
     private final ScheduledThreadPoolExecutor events =
             new ScheduledThreadPoolExecutor(1, DaemonThreads.numbered("gridspace-tracker-events"));
     private final List<DiscoveryListener> listeners = new ArrayList<>(); // this and the rest are guarded by this
-    private final List<Subscription> subscriptions = new ArrayList<>();
+    private final List<TopicSubscription> subscriptions = new ArrayList<>();
     private List<DiscoveredTracker> trackers = List.of();
 
     /** Creates an instance whose events name the given source. */
@@ -47,14 +47,15 @@ final class TrackerListeners implements AutoCloseable {
         listeners.remove(listener);
     }
 
-    synchronized Subscription subscribe(String topic, Map<String, String> parameters, Subscription.Listener listener) {
-        var subscription = new Subscription(topic, parameters, listener, events, this::forget);
+    synchronized TopicSubscription subscribe(
+            String topic, Map<String, String> parameters, TopicSubscription.Listener listener) {
+        var subscription = new TopicSubscription(topic, parameters, listener, events, this::forget);
         subscriptions.add(subscription);
         subscription.setSessions(sessions());
         return subscription;
     }
 
-    private synchronized void forget(Subscription subscription) {
+    private synchronized void forget(TopicSubscription subscription) {
         subscriptions.remove(subscription);
     }
 
@@ -112,7 +113,7 @@ final class TrackerListeners implements AutoCloseable {
     @Override
     public synchronized void close() {
         listeners.clear();
-        List.copyOf(subscriptions).forEach(Subscription::close);
+        List.copyOf(subscriptions).forEach(TopicSubscription::close);
         events.shutdown();
     }
 }

@@ -1,7 +1,7 @@
 package org.gridspace.allocation;
 
 /**
- * Compares the slots that an owner or a want gets from a {@link WorkerGroup} with those to which it is entitled.
+ * Compares the slots that an owner or a want gets from a {@link BalancedGroup} with those to which it is entitled.
  * Confined to the allocator's thread.
  */
 final class ShareAccount {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves workers between spaces when they cannot serve all spaces that want them, so that each owner gets its share.
  *
- * <p>Workers are balanced in separate {@linkplain WorkerGroup groups}, so that claims do not divert other workers. Workers
+ * <p>Workers are balanced in separate {@linkplain BalancedGroup groups}, so that claims do not divert other workers. Workers
  * with the same weights form a group, and so do the workers of a member that claims many slots. Confined to the
  * allocator's thread.
  */
@@ -39,19 +39,19 @@ final class ShareBalancer {
 
     private final Random random;
     private final BiPredicate<WorkerState, WantState> mayCall;
-    private final Function<UUID, @Nullable SpaceState> spaces;
-    private Map<GroupKey, WorkerGroup> groups = Map.of();
+    private final Function<UUID, @Nullable SpaceWants> spaces;
+    private Map<GroupKey, BalancedGroup> groups = Map.of();
     private long balancedAtMillis;
 
     private record GroupKey(String member, Map<String, Integer> weights) {}
 
-    private record Claim(WorkerGroup group, WantState want) {
+    private record Claim(BalancedGroup group, WantState want) {
         double deficit() {
             return group.deficit(want);
         }
     }
 
-    private record Move(Claim claim, WorkerState worker, SpaceState from, double gain) {
+    private record Move(Claim claim, WorkerState worker, SpaceWants from, double gain) {
         void apply(long nowMillis) {
             claim.group.move(worker, from, claim.want.space(), nowMillis);
         }
@@ -62,7 +62,7 @@ final class ShareBalancer {
      * @param spaces finds a space with demand by its ID
      */
     ShareBalancer(
-            Random random, BiPredicate<WorkerState, WantState> mayCall, Function<UUID, @Nullable SpaceState> spaces) {
+            Random random, BiPredicate<WorkerState, WantState> mayCall, Function<UUID, @Nullable SpaceWants> spaces) {
         this.random = random;
         this.mayCall = mayCall;
         this.spaces = spaces;
@@ -116,9 +116,9 @@ final class ShareBalancer {
             }
             members.computeIfAbsent(key, any -> new ArrayList<>()).add(worker);
         }
-        Map<GroupKey, WorkerGroup> next = new LinkedHashMap<>();
+        Map<GroupKey, BalancedGroup> next = new LinkedHashMap<>();
         members.forEach((key, groupWorkers) -> {
-            WorkerGroup group = groups.getOrDefault(key, new WorkerGroup(key.weights, spaces));
+            BalancedGroup group = groups.getOrDefault(key, new BalancedGroup(key.weights, spaces));
             group.update(groupWorkers, competing, nowMillis - balancedAtMillis);
             next.put(key, group);
         });
@@ -145,7 +145,7 @@ final class ShareBalancer {
         int before = owners.size();
         while (owners.size() < want.neededOwners()) {
             Move best = null;
-            for (WorkerGroup group : groups.values()) {
+            for (BalancedGroup group : groups.values()) {
                 best = bestMove(new Claim(group, want), owners, best, nowMillis);
             }
             if (best == null) {
@@ -180,7 +180,7 @@ final class ShareBalancer {
                 continue;
             }
             sampled++;
-            SpaceState from = claim.group.bestServedCall(worker, nowMillis);
+            SpaceWants from = claim.group.bestServedCall(worker, nowMillis);
             if (from != null) {
                 double gain = claim.group.gain(worker, from, claim.want.space());
                 best = best == null || gain > best.gain ? new Move(claim, worker, from, gain) : best;

@@ -33,7 +33,7 @@ final class WantState {
 
     private static final int MAX_WORKERS = 1 << 20;
 
-    private final SpaceState space;
+    private final SpaceWants space;
     private final WorkerNeeds needs;
     private final Set<WorkerState> suitable = new HashSet<>();
     private final FutileCalls futile = new FutileCalls();
@@ -49,12 +49,12 @@ final class WantState {
     private long steppedAtMillis;
     private long urgentAtMillis = Long.MAX_VALUE;
 
-    WantState(SpaceState space, WorkerNeeds needs) {
+    WantState(SpaceWants space, WorkerNeeds needs) {
         this.space = space;
         this.needs = needs;
     }
 
-    SpaceState space() {
+    SpaceWants space() {
         return space;
     }
 

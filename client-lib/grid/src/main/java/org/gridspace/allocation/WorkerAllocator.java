@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Calls workers to the spaces that have demand. Each round has three steps:
  *
  * <ol>
- *   <li>Calls that are no longer needed are withdrawn ({@link SpaceState#review}).
+ *   <li>Calls that are no longer needed are withdrawn ({@link SpaceWants#review}).
  *   <li>Each want gets as many workers as it should have ({@link WantState#missing}), as long as they have room for
  *       another call.
  *   <li>If that is not enough, the {@link ShareBalancer} moves workers between spaces.
@@ -36,7 +36,7 @@ public final class WorkerAllocator<K> {
     public static final long NEVER = Long.MAX_VALUE;
 
     private final Map<K, WorkerState> workers = new LinkedHashMap<>();
-    private final Map<UUID, SpaceState> spaces = new LinkedHashMap<>();
+    private final Map<UUID, SpaceWants> spaces = new LinkedHashMap<>();
     private final Random random;
     private final ShareBalancer balancer;
     private int otherWorkers;
@@ -108,14 +108,14 @@ public final class WorkerAllocator<K> {
         if (demand.isIdle()) {
             removeSpace(id);
         } else {
-            spaces.computeIfAbsent(id, same -> new SpaceState(id, nowMillis))
+            spaces.computeIfAbsent(id, same -> new SpaceWants(id, nowMillis))
                     .update(address, demand, workers.values(), nowMillis);
         }
     }
 
     /** Removes a space. An unknown space is ignored. */
     public void removeSpace(UUID id) {
-        SpaceState space = spaces.remove(id);
+        SpaceWants space = spaces.remove(id);
         if (space != null) {
             space.withdrawAll();
         }
@@ -128,7 +128,7 @@ public final class WorkerAllocator<K> {
      */
     public long allocate(long nowMillis) {
         List<WantState> wants = new ArrayList<>();
-        for (SpaceState space : spaces.values()) {
+        for (SpaceWants space : spaces.values()) {
             space.review(this::mayKeepTrying, nowMillis);
             space.wants().stream().filter(WantState::hasSuitableWorkers).forEach(wants::add);
         }
@@ -153,7 +153,7 @@ public final class WorkerAllocator<K> {
     }
 
     /** Returns how many of the workers that decide for themselves should go to a space before this one. */
-    private int othersAhead(WorkerState worker, SpaceState space) {
+    private int othersAhead(WorkerState worker, SpaceWants space) {
         return otherWorkers == 0 ? 0 : Math.floorMod(worker.affinity(space), otherWorkers + 1);
     }
 
@@ -166,7 +166,7 @@ public final class WorkerAllocator<K> {
         if (want.missing() <= 0) {
             return;
         }
-        SpaceState space = want.space();
+        SpaceWants space = want.space();
         for (WorkerState worker : inOrder(
                 want,
                 each -> mayCall(each, want) && (each.hasRoom() || want.isWaiting() && each.spareCall() != null))) {
@@ -201,7 +201,7 @@ public final class WorkerAllocator<K> {
      * owners, and so that an owner cannot absorb the calls by announcing many workers.
      */
     private List<WorkerState> inOrder(WantState want, Predicate<WorkerState> filter) {
-        SpaceState space = want.space();
+        SpaceWants space = want.space();
         List<Candidate> candidates = workers.values().stream()
                 .filter(filter)
                 .map(worker -> new Candidate(worker, worker.calls().size(), worker.affinity(space)))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkerState {
     private final @Nullable Member member;
     private final Consumer<Set<UUID>> listener;
-    private final Map<SpaceState, Call> calls = new LinkedHashMap<>();
+    private final Map<SpaceWants, Call> calls = new LinkedHashMap<>();
     private WorkerStatus status;
     private WorkerFit fit;
     private int slots;
@@ -82,26 +82,26 @@ final class WorkerState {
     }
 
     /** Returns a hash of this worker and a space, so that a space tends to get the workers that have its data. */
-    long affinity(SpaceState space) {
+    long affinity(SpaceWants space) {
         return new SplittableRandom(31L * status.id().hashCode() + space.id().hashCode()).nextLong();
     }
 
-    /** Returns the live map of the calls, which only {@link SpaceState} changes. */
-    Map<SpaceState, Call> calls() {
+    /** Returns the live map of the calls, which only {@link SpaceWants} changes. */
+    Map<SpaceWants, Call> calls() {
         return calls;
     }
 
-    void add(SpaceState space, Call call) {
+    void add(SpaceWants space, Call call) {
         calls.put(space, call);
         hasChanged = true;
     }
 
-    void remove(SpaceState space) {
+    void remove(SpaceWants space) {
         calls.remove(space);
         hasChanged = true;
     }
 
-    boolean serves(SpaceState space) {
+    boolean serves(SpaceWants space) {
         return calls.containsKey(space) || space.id().equals(status.home());
     }
 
@@ -111,8 +111,8 @@ final class WorkerState {
 
     /** Returns a space to which the worker is called although nothing waits for it there, or null. */
     @Nullable
-    SpaceState spareCall() {
-        for (SpaceState space : calls.keySet()) {
+    SpaceWants spareCall() {
+        for (SpaceWants space : calls.keySet()) {
             if (!space.isActiveFor(this)) {
                 return space;
             }
@@ -124,7 +124,7 @@ final class WorkerState {
     void report() {
         if (hasChanged) {
             hasChanged = false;
-            Set<UUID> now = calls.keySet().stream().map(SpaceState::id).collect(Collectors.toUnmodifiableSet());
+            Set<UUID> now = calls.keySet().stream().map(SpaceWants::id).collect(Collectors.toUnmodifiableSet());
             if (!now.equals(reported)) {
                 reported = now;
                 listener.accept(now);

@@ -204,7 +204,7 @@ final class JobRecovery {
                 wasReplaced = true;
                 connection.replace(client);
                 parts.heap().moveTo(client);
-                parts.reader().moveTo(client.pieces());
+                parts.reader().moveTo(client.blobClient());
             } else {
                 previous.forgetEntries();
             }

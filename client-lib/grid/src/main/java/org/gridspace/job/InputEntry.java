@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes where workers can find an input of a job. Inputs are stored in chunks on the disks of the space's hosts
- * ({@link org.gridspace.client.piece.Pieces}). The entry has the same lease as the job's code. In a template, null
+ * ({@link org.gridspace.client.chunk.BlobClient}). The entry has the same lease as the job's code. In a template, null
  * fields match any value.
  */
 @Internal
@@ -26,7 +26,7 @@ public class InputEntry implements Entry {
     /** The number of stored bytes. */
     public @Nullable Long length;
     /**
-     * The hash that identifies the stored bytes ({@link org.gridspace.client.piece.BlobReference#root}), in lower-case
+     * The hash that identifies the stored bytes ({@link org.gridspace.client.chunk.BlobReference#root}), in lower-case
      * hexadecimal. If the space is in the program's own process, this is the path of the file instead.
      */
     public @Nullable String root;

@@ -26,7 +26,7 @@ public class StatusEntry implements Entry {
     public @Nullable String name;
     /**
      * The program, process and machine that submitted the job, as returned by
-     * {@link org.gridspace.client.Onlooker#ownName}.
+     * {@link org.gridspace.client.SpaceQueries#ownName}.
      */
     public @Nullable String client;
     /** The time at which the first task was submitted, in milliseconds since the epoch by the master's clock. */

@@ -76,7 +76,7 @@ public record AccountFigures(
      * @param consumer the holder of a running entry, or the last consumer of an unwanted one
      */
     public record Part(
-            State state, boolean isBehind, long count, long millis, long entry, Cell key, Consumer consumer) {
+            State state, boolean isBehind, long count, long millis, long entry, FieldPreview key, Consumer consumer) {
         /** Returns whether the entries only wait for their turn, so that a faster consumer or a higher limit would help. */
         public boolean isBacklog() {
             return isBehind ? state == State.RUNNING : state == State.BUSY || state == State.LIMITED;
@@ -104,7 +104,7 @@ public record AccountFigures(
     }
 
     /** A key, and the number of its entries that are ready or behind another entry. */
-    public record Key(Cell value, long count) {}
+    public record Key(FieldPreview value, long count) {}
 
     /**
      * One query of a client that takes or claims entries.

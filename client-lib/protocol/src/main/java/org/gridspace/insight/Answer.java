@@ -160,12 +160,12 @@ public sealed interface Answer {
      * @param comparison the comparison operator
      * @param value the value to compare with
      */
-    record Demand(String field, Filter.Comparison comparison, Cell value) {
+    record Demand(String field, Filter.Comparison comparison, FieldPreview value) {
         /** Returns the value as the user entered it. For a prefix condition, this restores the string terminator. */
-        public Cell wanted() {
+        public FieldPreview wanted() {
             byte[] shown = value.shown();
             return comparison == Filter.Comparison.STARTS_WITH && shown != null && value.isWhole()
-                    ? new Cell(shown.length + 1, Arrays.copyOf(shown, shown.length + 1))
+                    ? new FieldPreview(shown.length + 1, Arrays.copyOf(shown, shown.length + 1))
                     : value;
         }
     }
@@ -461,7 +461,7 @@ public sealed interface Answer {
      *
      * @param resembles whether the value differs from the requested one only in case, whitespace or one or two letters
      */
-    record ValueCount(Cell value, long count, boolean resembles) {}
+    record ValueCount(FieldPreview value, long count, boolean resembles) {}
 
     /**
      * One page of sessions, in the order in which they were opened. Includes ended sessions whose clients still have

@@ -91,8 +91,8 @@ public record FlowFigures(
      * @param field the index of the field that forms the groups
      */
     public record BlockedGroups(
-            int count, long entries, long deadEntry, int behind, int field, Cell value, String reason) {
+            int count, long entries, long deadEntry, int behind, int field, FieldPreview value, String reason) {
         /** The value for no group. */
-        public static final BlockedGroups NONE = new BlockedGroups(0, 0, 0, 0, 0, Cell.NULL, "");
+        public static final BlockedGroups NONE = new BlockedGroups(0, 0, 0, 0, 0, FieldPreview.NULL, "");
     }
 }

@@ -10,7 +10,7 @@ public sealed interface Question {
 
     /**
      * Asks a query as a member who may read only the jobs of one owner. The contents of other jobs are
-     * {@linkplain Cell#HIDDEN hidden}, and match no condition. A space does the same for each member without the right
+     * {@linkplain FieldPreview#HIDDEN hidden}, and match no condition. A space does the same for each member without the right
      * {@code read-jobs}.
      *
      * @param owner the name of the owner, or empty for none

@@ -13,7 +13,7 @@ import java.util.List;
  * @param expiresMillis when its lease expires; {@link Long#MAX_VALUE} for never
  * @param hold the transaction or client that holds the entry, if any
  */
-public record Row(long entry, int type, List<Cell> cells, long writtenMillis, long expiresMillis, Hold hold) {
+public record Row(long entry, int type, List<FieldPreview> cells, long writtenMillis, long expiresMillis, Hold hold) {
     /** Copies the list. */
     public Row {
         cells = List.copyOf(cells);

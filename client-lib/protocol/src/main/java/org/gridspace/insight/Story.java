@@ -13,7 +13,7 @@ import org.gridspace.entry.EntryType;
  * @param events the events, oldest first. A run of repeated attempts appears once, with the number of repetitions
  * @param omitted the number of events that were left out after the first {@value #FIRST_EVENTS}
  */
-public record Story(long entry, int type, boolean isGone, List<Cell> cells, List<Event> events, int omitted) {
+public record Story(long entry, int type, boolean isGone, List<FieldPreview> cells, List<Event> events, int omitted) {
     /** Maximum number of events in a story. */
     public static final int MOST_EVENTS = 64;
 

@@ -36,5 +36,5 @@ public record ConditionalEntry(
      *
      * @param onlyWaiting whether only ready and delayed entries count, and not those that are held or dead
      */
-    public record Unless(Template template, boolean onlyWaiting) {}
+    public record Unless(EncodedTemplate template, boolean onlyWaiting) {}
 }

@@ -2,9 +2,9 @@ package org.gridspace.wire;
 
 import java.util.List;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 
 /** A request that concerns claimed, delayed or dead entries. None of these requests affects job entries. */
 public sealed interface ClaimRequest extends Operation {
@@ -41,7 +41,7 @@ public sealed interface ClaimRequest extends Operation {
      */
     record Claim(
             long sequence,
-            Template template,
+            EncodedTemplate template,
             long timeoutMillis,
             RetryPolicy retry,
             int count,
@@ -56,7 +56,8 @@ public sealed interface ClaimRequest extends Operation {
         public static final int MAX_GROUP_LIMIT = 10_000;
 
         /** Creates a claim without groups. */
-        public Claim(long sequence, Template template, long timeoutMillis, RetryPolicy retry, int count, int ahead) {
+        public Claim(
+                long sequence, EncodedTemplate template, long timeoutMillis, RetryPolicy retry, int count, int ahead) {
             this(sequence, template, timeoutMillis, retry, count, ahead, NO_GROUPS, 1);
         }
 
@@ -171,7 +172,7 @@ public sealed interface ClaimRequest extends Operation {
      *
      * @param afterEntryId the last entry that the previous request has removed; 0 for none
      */
-    record Remove(long sequence, Template template, long afterEntryId)
+    record Remove(long sequence, EncodedTemplate template, long afterEntryId)
             implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         @Override
         public int since() {
@@ -222,7 +223,7 @@ public sealed interface ClaimRequest extends Operation {
     }
 
     /** Counts the matching entries in each state. Reply: {@link Reply.Counted}. */
-    record Count(long sequence, Template template) implements ClaimRequest, Operation.Rerunnable {
+    record Count(long sequence, EncodedTemplate template) implements ClaimRequest, Operation.Rerunnable {
         @Override
         public int since() {
             return CONDITIONS_SINCE;
@@ -240,7 +241,8 @@ public sealed interface ClaimRequest extends Operation {
      *
      * @param afterEntryId the last entry of the previous page; 0 for none
      */
-    record ListDead(long sequence, Template template, long afterEntryId) implements ClaimRequest, Operation.Rerunnable {
+    record ListDead(long sequence, EncodedTemplate template, long afterEntryId)
+            implements ClaimRequest, Operation.Rerunnable {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().listDead(this, context);
@@ -254,7 +256,7 @@ public sealed interface ClaimRequest extends Operation {
      * @param afterEntryId the start of the range, exclusive
      * @param lastEntryId the end of the range, inclusive
      */
-    record Revive(long sequence, Template template, long afterEntryId, long lastEntryId, boolean removes)
+    record Revive(long sequence, EncodedTemplate template, long afterEntryId, long lastEntryId, boolean removes)
             implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
@@ -269,7 +271,7 @@ public sealed interface ClaimRequest extends Operation {
      * @param afterEntryId the start of the range, exclusive
      * @param lastEntryId the end of the range, inclusive
      */
-    record EndDelay(long sequence, Template template, long afterEntryId, long lastEntryId, Kind kind)
+    record EndDelay(long sequence, EncodedTemplate template, long afterEntryId, long lastEntryId, Kind kind)
             implements ClaimRequest, Operation.Deduplicated {
         /** The first protocol version and feature level with this request. */
         public static final int SINCE = 8;

@@ -3,7 +3,7 @@ package org.gridspace.wire;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 
 /**
  * Encodes the evidence ({@link Answer.Proof}) for a diagnosis of why a request is blocked. The evidence is sent as
@@ -31,7 +31,7 @@ final class DiagnosisEvidenceCodec {
                 | (proof.settled() ? SETTLED : 0)
                 | proof.obstacle().ordinal() << OBSTACLE_SHIFT;
         List<Answer.ValueCount> missed = proof.missed().stream()
-                .map(bits -> new Answer.ValueCount(Cell.NULL, bits >>> 1, (bits & 1) != 0))
+                .map(bits -> new Answer.ValueCount(FieldPreview.NULL, bits >>> 1, (bits & 1) != 0))
                 .toList();
         all.add(new Answer.Finding(proof.free(), flags, missed));
         return all;

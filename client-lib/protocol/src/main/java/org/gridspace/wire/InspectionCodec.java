@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -313,7 +313,7 @@ final class InspectionCodec {
                 in.number());
     }
 
-    static void cell(Cell cell, WireWriter out) {
+    static void cell(FieldPreview cell, WireWriter out) {
         byte[] shown = cell.shown();
         flag(shown != null, out);
         if (shown != null) {
@@ -322,8 +322,10 @@ final class InspectionCodec {
         }
     }
 
-    static Cell cell(WireReader in) throws WireFormatException {
-        return flag(in) ? new Cell(count(in), in.bytes(WireLimits.ENTRY_BYTES, "value size")) : Cell.NULL;
+    static FieldPreview cell(WireReader in) throws WireFormatException {
+        return flag(in)
+                ? new FieldPreview(count(in), in.bytes(WireLimits.ENTRY_BYTES, "value size"))
+                : FieldPreview.NULL;
     }
 
     private static void rows(List<Row> rows, WireWriter out) {
@@ -354,7 +356,7 @@ final class InspectionCodec {
     private static Row row(WireReader in) throws WireFormatException {
         long entry = in.number();
         int type = count(in);
-        List<Cell> cells = list(in, InspectionCodec::cell);
+        List<FieldPreview> cells = list(in, InspectionCodec::cell);
         long written = in.number();
         long expires = in.number();
         int keeping = in.u8();

@@ -3,7 +3,7 @@ package org.gridspace.wire;
 import java.util.List;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 
 /**
  * A request that is executed by the space's state machine (the engine), such as a write, a take or a commit. It is
@@ -114,11 +114,11 @@ public sealed interface Operation extends Request
     sealed interface Selecting extends Operation
             permits Request.Match, Request.TakeBatch, Request.OpenContents, Request.Register {
         /** Returns the templates. An entry needs to match only one of them. */
-        List<Template> templates();
+        List<EncodedTemplate> templates();
 
         @Override
         default int since() {
-            for (Template template : templates()) {
+            for (EncodedTemplate template : templates()) {
                 if (Condition.firstOrder(template.conditions()) != null) {
                     return Comparison.ORDER_SINCE;
                 }

@@ -3,8 +3,8 @@ package org.gridspace.wire;
 import java.util.List;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 
 /**
  * Encodes an {@link Operation} for the wire protocol, without the frame header. {@link RequestCodec} decodes the
@@ -422,7 +422,7 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
         entries.forEach(entry -> entry(entry, out));
     }
 
-    private static void template(Template template, WireWriter out) {
+    private static void template(EncodedTemplate template, WireWriter out) {
         out.number(template.typeId());
         out.bytes(template.fields());
         out.number(template.conditions().size());
@@ -433,7 +433,7 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
         }
     }
 
-    private static void templates(List<Template> templates, WireWriter out) {
+    private static void templates(List<EncodedTemplate> templates, WireWriter out) {
         out.number(templates.size());
         templates.forEach(template -> template(template, out));
     }

@@ -4,11 +4,11 @@ import java.io.Serializable;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Question;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Operation.Acquiring;
 import org.gridspace.wire.Operation.Deduplicated;
 import org.gridspace.wire.Operation.Guardable;
@@ -211,10 +211,15 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
      * @param holdMillis if not 0, the entry is taken under a new transaction with a lease of this length
      */
     record Match(
-            long sequence, MatchKind kind, long transaction, Template template, long timeoutMillis, long holdMillis)
+            long sequence,
+            MatchKind kind,
+            long transaction,
+            EncodedTemplate template,
+            long timeoutMillis,
+            long holdMillis)
             implements Searching, Selecting, Waiting, Taking, Transactional, Guardable {
         @Override
-        public List<Template> templates() {
+        public List<EncodedTemplate> templates() {
             return List.of(template);
         }
 
@@ -277,7 +282,8 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
      *
      * @param maxEntries the maximum number of entries; a reply never has more than fit into a frame
      */
-    record TakeBatch(long sequence, long transaction, List<Template> templates, long timeoutMillis, long maxEntries)
+    record TakeBatch(
+            long sequence, long transaction, List<EncodedTemplate> templates, long timeoutMillis, long maxEntries)
             implements Searching, Selecting, Waiting, Taking, Transactional, Guardable {
         public TakeBatch {
             templates = List.copyOf(templates);
@@ -308,7 +314,12 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
      * @param count the maximum number of entries on the first page
      */
     record OpenContents(
-            long sequence, long transaction, List<Template> templates, long leaseMillis, long maxEntries, int count)
+            long sequence,
+            long transaction,
+            List<EncodedTemplate> templates,
+            long leaseMillis,
+            long maxEntries,
+            int count)
             implements Searching, Selecting, Transactional {
         public OpenContents {
             templates = List.copyOf(templates);
@@ -418,7 +429,7 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
      * Registers for events of the given kind until the lease expires. Events arrive as {@link Reply.Event} on this
      * session's connection. Reply: {@link Reply.Registered}.
      */
-    record Register(long sequence, long transaction, EventKind kind, List<Template> templates, long leaseMillis)
+    record Register(long sequence, long transaction, EventKind kind, List<EncodedTemplate> templates, long leaseMillis)
             implements Deduplicated, Selecting, Transactional {
         public Register {
             templates = List.copyOf(templates);

@@ -6,12 +6,12 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 
 /** Encodes requests as frames and decodes them. Stateless; {@code docs/internals/formats/wire-format.md} specifies the format. */
 public final class RequestCodec {
@@ -320,27 +320,27 @@ public final class RequestCodec {
         return in.number(RequestLimits.BATCH_ENTRIES, "page size");
     }
 
-    private static Template readTemplate(WireReader in) throws WireFormatException {
+    private static EncodedTemplate readTemplate(WireReader in) throws WireFormatException {
         int typeId = readTypeId(in);
         byte[] fields = readFields(in);
         int count = in.count(RequestLimits.CONDITIONS, MIN_CONDITION_BYTES, "conditions in a template");
         if (count == 0) {
-            return new Template(typeId, fields);
+            return new EncodedTemplate(typeId, fields);
         }
         var conditions = new Condition[count];
         for (int i = 0; i < count; i++) {
             int field = in.number(EntryType.MAX_FIELDS, "field index");
             conditions[i] = new Condition(field, in.constant(COMPARISONS), readFields(in));
         }
-        return new Template(typeId, fields, List.of(conditions));
+        return new EncodedTemplate(typeId, fields, List.of(conditions));
     }
 
-    private static List<Template> readTemplates(WireReader in) throws WireFormatException {
+    private static List<EncodedTemplate> readTemplates(WireReader in) throws WireFormatException {
         int count = in.count(RequestLimits.TEMPLATES, MIN_TEMPLATE_BYTES, "templates");
         if (count == 0) {
             throw new WireFormatException("malformed request: it must have at least one template");
         }
-        var templates = new ArrayList<Template>(count);
+        var templates = new ArrayList<EncodedTemplate>(count);
         for (int i = 0; i < count; i++) {
             templates.add(readTemplate(in));
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class InspectionCodecTest {
     private static final Filter OPEN = new Filter(
             "com.acme.Order", List.of(new Filter.Test("state", Filter.Comparison.STARTS_WITH, new byte[] {16, 'o'})));
-    private static final Cell CELL = new Cell(300, new byte[] {16, 'o', 'p'});
+    private static final FieldPreview CELL = new FieldPreview(300, new byte[] {16, 'o', 'p'});
     private static final Row.Hold HOLD = new Row.Hold(Row.Keeping.TAKEN, 9, 4, 70_000);
-    private static final Row ROW = new Row(77, 2, List.of(CELL, Cell.NULL), 60_000, Long.MAX_VALUE, HOLD);
+    private static final Row ROW = new Row(77, 2, List.of(CELL, FieldPreview.NULL), 60_000, Long.MAX_VALUE, HOLD);
     private static final Answer.TypeFigures TYPE = new Answer.TypeFigures(2, 1000, 3, 40_000, 2000, 1000, 5);
     private static final QueueFigures.Failure FAILURE = new QueueFigures.Failure(78, 3, "no stock", "packer");
     private static final Story.Event EVENT = new Story.Event(
@@ -130,7 +130,7 @@ class InspectionCodecTest {
                 new Answer.Time(90_000),
                 new Answer.Consumption(40, Long.MAX_VALUE, 70, 2, 900, 4),
                 new Answer.History(
-                        List.of(new Story(77, 2, true, List.of(CELL, Cell.NULL), List.of(EVENT), 5)),
+                        List.of(new Story(77, 2, true, List.of(CELL, FieldPreview.NULL), List.of(EVENT), 5)),
                         true,
                         6,
                         7,

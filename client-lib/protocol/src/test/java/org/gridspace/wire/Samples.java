@@ -13,6 +13,7 @@ import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
@@ -20,7 +21,6 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapGcAction;
@@ -46,9 +46,9 @@ final class Samples {
     private static final List<HeapPart> PARTS =
             List.of(new HeapPart(0, FIELDS, true), new HeapPart(300, HeapReference.toArray(-3)));
 
-    private static final List<Template> TEMPLATES = List.of(
-            new Template(2, new byte[] {0}),
-            new Template(2, new byte[] {0}, List.of(new Condition(0, Comparison.AT_LEAST, new byte[] {'h'}))));
+    private static final List<EncodedTemplate> TEMPLATES = List.of(
+            new EncodedTemplate(2, new byte[] {0}),
+            new EncodedTemplate(2, new byte[] {0}, List.of(new Condition(0, Comparison.AT_LEAST, new byte[] {'h'}))));
 
     private Samples() {}
 
@@ -65,7 +65,7 @@ final class Samples {
         add(all, new Request.DescribeType(4, 2));
         add(all, new Request.TakeCensus(5));
         add(all, new Request.Write(6, 0, new NewEntry(2, FIELDS, Long.MAX_VALUE)));
-        add(all, new Request.Match(7, MatchKind.TAKE, 0, new Template(2, new byte[] {0}), 1_000, 10_000));
+        add(all, new Request.Match(7, MatchKind.TAKE, 0, new EncodedTemplate(2, new byte[] {0}), 1_000, 10_000));
         add(all, new Request.Withdraw(8, 7));
         add(all, new Request.RenewLease(9, LeaseKind.ENTRY, 77, 60_000));
         add(all, new Request.CancelLease(10, LeaseKind.CONTENTS, 77));

@@ -17,9 +17,9 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.junit.jupiter.api.Test;
 
 class WireFormatTest {
@@ -112,7 +112,7 @@ class WireFormatTest {
     @Test
     void everyMessageSinceVersion4_hasItsGoldenBytes() throws Exception {
         Map<String, String> actual = new LinkedHashMap<>();
-        var template = new Template(EntryType.NO_JOB_ENTRIES, new byte[0]);
+        var template = new EncodedTemplate(EntryType.NO_JOB_ENTRIES, new byte[0]);
         var take = new Request.Match(7, MatchKind.TAKE, 0, template, 0, 0);
         actual.put("Match without job entries", HEX.formatHex(frame(take)));
         Samples.requestsSince4().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));

@@ -25,10 +25,10 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.MemoryOrder;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClaimRequest.EndDelay;
 import org.gridspace.wire.Reply;
@@ -224,7 +224,7 @@ final class ClaimOperations {
         return endDelays(query, kind, UnaryOperator.identity());
     }
 
-    private long endDelays(Query<?> query, EndDelay.Kind kind, UnaryOperator<Template> narrowing) {
+    private long endDelays(Query<?> query, EndDelay.Kind kind, UnaryOperator<EncodedTemplate> narrowing) {
         return inSteps(
                 query,
                 (sequence, template, after) ->
@@ -247,7 +247,7 @@ final class ClaimOperations {
             count += endDelays(
                     new Query<>(all, PackedEntry.class, entry -> entry),
                     EndDelay.Kind.RETRY,
-                    template -> new Template(template.typeIdWithoutFlags(), template.fields()));
+                    template -> new EncodedTemplate(template.typeIdWithoutFlags(), template.fields()));
         }
         return count;
     }
@@ -255,7 +255,7 @@ final class ClaimOperations {
     /** Creates a request that changes the next matches after an entry. */
     @FunctionalInterface
     private interface Step {
-        Request create(long sequence, Template template, long afterEntryId);
+        Request create(long sequence, EncodedTemplate template, long afterEntryId);
     }
 
     /** Repeats a request until it has covered all matches, and returns their number. */

@@ -21,7 +21,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -111,8 +111,8 @@ final class NamedSchedule {
      */
     boolean runNow() {
         var operations = new ClaimOperations(space);
-        Onlooker onlooker = operations.client().onlooker();
-        Row row = find(onlooker);
+        SpaceQueries queries = operations.client().queries();
+        Row row = find(queries);
         if (row == null || row.hold().keeping() != Row.Keeping.DELAYED) {
             return row != null || exists(entry);
         }
@@ -124,33 +124,34 @@ final class NamedSchedule {
             due = Math.min(due, schedule.latestMillis(spaceMillis(), due - 1) + 1);
             stored.dueMillis = due;
             RemoteTypedSpace.await(
-                    onlooker.replace(row.entry(), RemoteTypedSpace.pack(stored).fields()));
+                    queries.replace(row.entry(), RemoteTypedSpace.pack(stored).fields()));
         }
         operations.endDelays(entry.where("dueMillis").is(due), ClaimRequest.EndDelay.Kind.ADVANCE);
         return true;
     }
 
     /** Returns the schedule's entry with its complete values, or null if there is none or it has just been replaced. */
-    private @Nullable Row find(Onlooker onlooker) {
+    private @Nullable Row find(SpaceQueries queries) {
         var named = new Filter.Test(
                 "name", Filter.Comparison.IS, SpaceClients.codec().encode(name));
         var filter = new Filter(ScheduledTime.class.getName(), List.of(named));
-        Answer.Page page = look(onlooker, new Question.Browse(filter, 0, false, 1));
+        Answer.Page page = look(queries, new Question.Browse(filter, 0, false, 1));
         while (page.rows().isEmpty() && !page.end()) {
-            page = look(onlooker, new Question.Browse(filter, page.reached(), false, 1));
+            page = look(queries, new Question.Browse(filter, page.reached(), false, 1));
         }
         return page.rows().stream()
-                .flatMap(row -> look(onlooker, new Question.Inspect(row.entry())).rows().stream())
+                .flatMap(row -> look(queries, new Question.Inspect(row.entry())).rows().stream())
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Answer.Page look(Onlooker onlooker, Question question) {
-        return RemoteTypedSpace.await(onlooker.look(question, Answer.Page.class));
+    private static Answer.Page look(SpaceQueries queries, Question question) {
+        return RemoteTypedSpace.await(queries.look(question, Answer.Page.class));
     }
 
     private static ScheduledTime unpack(Row row) {
-        byte[] fields = PackedFields.pack(row.cells().stream().map(Cell::shown).toArray(byte[][]::new));
+        byte[] fields =
+                PackedFields.pack(row.cells().stream().map(FieldPreview::shown).toArray(byte[][]::new));
         try {
             return (ScheduledTime) SpaceClients.codec()
                     .unpack(new PackedEntry(SpaceClients.codec().typeOf(ScheduledTime.class), fields));
@@ -214,7 +215,7 @@ final class NamedSchedule {
             return nowMillis();
         }
         try {
-            CompletableFuture<Long> time = space.standard().client().onlooker().timeOfDayMillis();
+            CompletableFuture<Long> time = space.standard().client().queries().timeOfDayMillis();
             environment().await(time, Long.MAX_VALUE);
             return BlockingCalls.await(time);
         } catch (RemoteException e) {

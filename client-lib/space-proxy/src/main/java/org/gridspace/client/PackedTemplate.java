@@ -14,8 +14,8 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.WireLimits;
 
 /**
@@ -104,7 +104,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
      * Converts this template to its wire form, which refers to the type by id. The result matches all versions of the
      * class.
      */
-    Template numbered(int typeId, Session session) {
+    EncodedTemplate numbered(int typeId, Session session) {
         if (isByValue && session.version() < EntryType.BY_VALUE_SINCE) {
             return new PackedTemplate(
                             entry,
@@ -114,7 +114,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
                     .numbered(typeId, session);
         }
         int flags = EntryType.ANY_VERSION + EntryType.ANY_WIDTH + (isByValue ? EntryType.BY_VALUE : 0);
-        return new Template(typeId == 0 ? 0 : flags + typeId, entry.fields(), conditions);
+        return new EncodedTemplate(typeId == 0 ? 0 : flags + typeId, entry.fields(), conditions);
     }
 
     /** Returns the conditions for a space that knows only the stored positions of enum constants. */
@@ -128,9 +128,9 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
                         new Condition(condition.field(), Comparison.AT_MOST, constants.get(constants.size() - 1)));
     }
 
-    static List<Template> numbered(
+    static List<EncodedTemplate> numbered(
             Collection<PackedTemplate> templates, Map<EntryType, Integer> typeIds, Session session) {
-        var numbered = new ArrayList<Template>(templates.size());
+        var numbered = new ArrayList<EncodedTemplate>(templates.size());
         for (PackedTemplate template : templates) {
             numbered.add(template.numbered(typeIds.getOrDefault(template.entry().type(), 0), session));
         }

@@ -12,8 +12,8 @@ import net.jini.core.lease.Lease;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.BatchArguments;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.chunk.BlobClient;
 import org.gridspace.client.heap.HeapCall;
-import org.gridspace.client.piece.Pieces;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.client.session.EventReceiver;
@@ -61,7 +61,7 @@ public final class SpaceClient implements AutoCloseable {
     private final SessionSettings access;
     private final EntryCodec codec;
     private final TransactionCalls transactions = new TransactionCalls(this);
-    private final Pieces pieces = new Pieces(() -> opened().openChunkConnection());
+    private final BlobClient blobClient = new BlobClient(() -> opened().openChunkConnection());
     private volatile Session session;
     private volatile boolean closed;
 
@@ -110,11 +110,11 @@ public final class SpaceClient implements AutoCloseable {
     }
 
     /** Returns the store for values that are too large for an entry, which uses the disks of the space's hosts. */
-    public Pieces pieces() {
-        return pieces;
+    public BlobClient blobClient() {
+        return blobClient;
     }
 
-    /** Returns whether the space is in this process. If so, it has no {@link #pieces} and tasks use local files. */
+    /** Returns whether the space is in this process. If so, it has no {@link #blobClient} and tasks use local files. */
     public boolean isNear() {
         return SpaceRoutes.isInProcess(address.spaceId());
     }
@@ -389,7 +389,7 @@ public final class SpaceClient implements AutoCloseable {
             closed = true;
         }
         session.leave();
-        pieces.close();
+        blobClient.close();
         awaitClosed(CLOSE_MILLIS);
     }
 
@@ -400,7 +400,7 @@ public final class SpaceClient implements AutoCloseable {
             closed = true;
         }
         session.close();
-        pieces.close();
+        blobClient.close();
     }
 
     /** Waits for the session to end. */
@@ -490,8 +490,8 @@ public final class SpaceClient implements AutoCloseable {
     }
 
     /** Returns a client for inspecting and administering the space. */
-    public Onlooker onlooker() {
-        return new Onlooker(this);
+    public SpaceQueries queries() {
+        return new SpaceQueries(this);
     }
 
     /** Returns the operations on transactions themselves, such as begin, join and commit. */

@@ -32,7 +32,7 @@ public final class SpaceClockEstimate {
                 return CompletableFuture.completedFuture(null);
             }
         }
-        return client.onlooker()
+        return client.queries()
                 .look(new Question.Time(), Answer.Time.class)
                 .thenAccept(time -> measure(sentNanos, time.nowMillis(), System.nanoTime()));
     }

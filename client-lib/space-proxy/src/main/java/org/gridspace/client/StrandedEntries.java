@@ -107,7 +107,7 @@ final class StrandedEntries {
 
     /** Returns the figures of the application's types that have entries other than dead ones. */
     private CompletableFuture<Map<EntryType, Answer.TypeFigures>> waiting() {
-        var space = new Onlooker(client);
+        var space = new SpaceQueries(client);
         return space.look(new Question.Figures(), Answer.Figures.class).thenCompose(figures -> {
             List<Answer.TypeFigures> waiting = figures.types().stream()
                     .filter(each -> each.entries() > each.dead())

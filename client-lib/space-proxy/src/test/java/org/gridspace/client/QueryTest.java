@@ -15,10 +15,10 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.SortKey;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,10 +78,10 @@ class QueryTest {
 
     @Test
     void orderBy_inAnyRequest_requiresVersion6() {
-        var plain = new Template(1, new byte[1]);
-        var ordered =
-                new Template(1, new byte[1], ORDERS.orderBy("amount").template().conditions());
-        List<Template> both = List.of(plain, ordered);
+        var plain = new EncodedTemplate(1, new byte[1]);
+        var ordered = new EncodedTemplate(
+                1, new byte[1], ORDERS.orderBy("amount").template().conditions());
+        List<EncodedTemplate> both = List.of(plain, ordered);
         var match = new Request.Match(1, MatchKind.TAKE, 0, ordered, 0, 0);
 
         assertThat(List.<Request>of(

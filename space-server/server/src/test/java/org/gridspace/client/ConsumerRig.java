@@ -16,8 +16,8 @@ import org.gridspace.client.session.ClientConfig;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -125,7 +125,7 @@ abstract class ConsumerRig {
                                 && command instanceof Command.OfSession of
                                 && of.request() instanceof Request.Commit) {
                             refusals.incrementAndGet();
-                            receiver.applied(new Outcome.Refused(Refusal.LIMIT, "the space is full"), nowMillis);
+                            receiver.applied(new CommandOutcome.Refused(Refusal.LIMIT, "the space is full"), nowMillis);
                         } else {
                             super.submit(command, nowMillis, receiver);
                         }

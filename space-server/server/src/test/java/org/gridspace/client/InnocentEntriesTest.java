@@ -148,8 +148,8 @@ class InnocentEntriesTest extends ConsumerRig {
 
         Retry slower = Retry.attempts(3).backoff(Duration.ofMillis(500), Duration.ofMillis(500));
         space.consume(WORK, slower, 1, this::broken);
-        Onlooker onlooker = space.standard().client().onlooker();
-        await().until(() -> onlooker.look(new Question.Queues(), Answer.Queues.class).get().types().stream()
+        SpaceQueries queries = space.standard().client().queries();
+        await().until(() -> queries.look(new Question.Queues(), Answer.Queues.class).get().types().stream()
                 .anyMatch(type -> type.returning().reason().contains("leaves the last attempt")));
         permits.release(21);
 
@@ -244,8 +244,8 @@ class InnocentEntriesTest extends ConsumerRig {
     }
 
     private void awaitWaitingClaims(int count) throws Exception {
-        Onlooker onlooker = space.standard().client().onlooker();
-        await().until(() -> onlooker.look(new Question.Waits(0), Answer.Waiting.class)
+        SpaceQueries queries = space.standard().client().queries();
+        await().until(() -> queries.look(new Question.Waits(0), Answer.Waiting.class)
                         .get()
                         .waits()
                         .size()

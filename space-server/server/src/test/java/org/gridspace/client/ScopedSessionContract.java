@@ -16,10 +16,10 @@ import java.util.function.LongFunction;
 import net.jini.core.lease.Lease;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -92,9 +92,9 @@ abstract class ScopedSessionContract {
             return new NewEntry(type(packed.type()), packed.fields(), Long.MAX_VALUE);
         }
 
-        Template template(Marker marker) throws Exception {
+        EncodedTemplate template(Marker marker) throws Exception {
             NewEntry entry = entry(marker);
-            return new Template(entry.typeId(), entry.fields());
+            return new EncodedTemplate(entry.typeId(), entry.fields());
         }
 
         Reply write(long transaction, Marker marker) throws Exception {
@@ -103,7 +103,7 @@ abstract class ScopedSessionContract {
         }
 
         CompletableFuture<Reply> match(MatchKind kind, long transaction, Marker marker, long timeout) throws Exception {
-            Template template = template(marker);
+            EncodedTemplate template = template(marker);
             return ask(sequence -> new Request.Match(sequence, kind, transaction, template, timeout, 0));
         }
 
@@ -175,7 +175,7 @@ abstract class ScopedSessionContract {
 
     @Test
     void withdrawn_theMatchEndsUnderItsOwnNumber() throws Exception {
-        Template template = child.template(new Marker("A", 5));
+        EncodedTemplate template = child.template(new Marker("A", 5));
         var numbers = new ArrayList<Long>();
         CompletableFuture<Reply> match = child.ask(sequence -> {
             numbers.add(sequence);
@@ -189,7 +189,7 @@ abstract class ScopedSessionContract {
 
     @Test
     void numberThatIsInUse_isRefused() throws Exception {
-        Template template = child.template(new Marker("A", 5));
+        EncodedTemplate template = child.template(new Marker("A", 5));
         var first = new CompletableFuture<Reply>();
         var second = new CompletableFuture<Reply>();
         var match = new Request.Match(1, MatchKind.TAKE, 0, template, MINUTE, 0);

@@ -39,7 +39,7 @@ final class StoredClaims {
     static void requireOpenClaimAndAbortIt(RemoteSpace space) throws Exception {
         Row.Hold hold = holds(space).get(0);
         assertThat(hold.keeping()).isEqualTo(Row.Keeping.TAKEN);
-        assertThat(space.client().onlooker().cutShort(false, hold.transaction()).get(30, SECONDS))
+        assertThat(space.client().queries().cutShort(false, hold.transaction()).get(30, SECONDS))
                 .isTrue();
         assertThat(holds(space).get(0)).extracting("keeping", "attempts").containsExactly(Row.Keeping.DEAD, 2);
         assertThat(space.typed().removeDead(named("claimed"))).isOne();

@@ -33,7 +33,7 @@ final class StoredQueues {
                 .is(1);
         space.standard()
                 .client()
-                .onlooker()
+                .queries()
                 .replace(edited, edit.template().entry().fields())
                 .get(30, SECONDS);
         space.limit(Parcel.class, 100, Duration.ofDays(1));

@@ -231,7 +231,7 @@ class StoredSpacesTest {
                 .transactions()
                 .get(0);
         assertThat(open).extracting("written", "taken", "read").containsExactly(1, 1, 1);
-        assertThat(client.onlooker().cutShort(false, open.transaction()).get(PATIENCE.toSeconds(), SECONDS))
+        assertThat(client.queries().cutShort(false, open.transaction()).get(PATIENCE.toSeconds(), SECONDS))
                 .isTrue();
     }
 
@@ -243,7 +243,7 @@ class StoredSpacesTest {
     }
 
     static <A extends Answer> A look(SpaceClient client, Question question, Class<A> answer) throws Exception {
-        return client.onlooker().look(question, answer).get(PATIENCE.toSeconds(), SECONDS);
+        return client.queries().look(question, answer).get(PATIENCE.toSeconds(), SECONDS);
     }
 
     private void unpack(String name) throws IOException {

@@ -78,7 +78,7 @@ class QueuePagesIT {
         server = SpaceServer.start(
                 new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         remote = new RemoteSpace(server.address(), null, Identity.ANONYMOUS);
-        remote.client().onlooker().introduceAs("checkout");
+        remote.client().queries().introduceAs("checkout");
         space = remote.typed();
         console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(server), Identity.ANONYMOUS);
     }

@@ -6,15 +6,15 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,8 @@ final class EngineDriver {
 
     EngineDriver() {
         var open = new ServiceCommand.OpenSession(new SessionId(1, 2), FOREVER);
-        session = ((Outcome.SessionOpened) apply(open)).session();
-        type = ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(TYPE))).typeId();
+        session = ((CommandOutcome.SessionOpened) apply(open)).session();
+        type = ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(TYPE))).typeId();
     }
 
     /** Writes entries with the keys 0 to {@code count - 1}. */
@@ -59,7 +59,7 @@ final class EngineDriver {
 
     /** Registers for events about entries with the given key. */
     void register(long key) {
-        var templates = List.of(new Template(type, template(key)));
+        var templates = List.of(new EncodedTemplate(type, template(key)));
         apply(next().asks(n -> new Request.Register(n, 0, EventKind.WRITTEN, templates, FOREVER)));
     }
 
@@ -67,18 +67,18 @@ final class EngineDriver {
      * Takes the entry with the given key, waiting at most {@code timeoutMillis}. A {@code transaction} of 0 means no
      * transaction.
      */
-    Outcome take(long transaction, long key, long timeoutMillis) {
-        var template = new Template(type, template(key));
+    CommandOutcome take(long transaction, long key, long timeoutMillis) {
+        var template = new EncodedTemplate(type, template(key));
         return apply(next().asks(n -> new Request.Match(n, MatchKind.TAKE, transaction, template, timeoutMillis, 0)));
     }
 
     /** Takes the entry with the given key, which must exist. */
     byte[] take(long key) {
-        return ((Outcome.Found) take(0, key, 0)).fields();
+        return ((CommandOutcome.Found) take(0, key, 0)).fields();
     }
 
     long begin() {
-        return ((Outcome.Begun) apply(next().asks(n -> new Request.Begin(n, 0, FOREVER)))).transaction();
+        return ((CommandOutcome.Begun) apply(next().asks(n -> new Request.Begin(n, 0, FOREVER)))).transaction();
     }
 
     /** Returns the current engine. */
@@ -98,10 +98,10 @@ final class EngineDriver {
     void openSessions(int sessions, int receipts) {
         for (int i = 1; i < sessions; i++) { // the driver's own session is already open
             var open = new ServiceCommand.OpenSession(new SessionId(2, i), FOREVER);
-            long number = ((Outcome.SessionOpened) apply(open)).session();
+            long number = ((CommandOutcome.SessionOpened) apply(open)).session();
             for (int at = 1; at < receipts; at += 2) {
                 var begin = new Command.Origin(number, at).asks(n -> new Request.Begin(n, 0, FOREVER));
-                long begun = ((Outcome.Begun) apply(begin)).transaction();
+                long begun = ((CommandOutcome.Begun) apply(begin)).transaction();
                 apply(new Command.Origin(number, at + 1).asks(n -> new Request.Abort(n, begun)));
             }
         }
@@ -132,7 +132,7 @@ final class EngineDriver {
         return new Command.Origin(session, sequence);
     }
 
-    private Outcome apply(Command command) {
+    private CommandOutcome apply(Command command) {
         return engine.apply(command, 1, completions);
     }
 }

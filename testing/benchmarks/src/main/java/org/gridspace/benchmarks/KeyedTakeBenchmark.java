@@ -2,7 +2,7 @@ package org.gridspace.benchmarks;
 
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -38,7 +38,7 @@ public class KeyedTakeBenchmark {
 
     /** Attempts a take with a key that no entry has. */
     @Benchmark
-    public Outcome miss() {
+    public CommandOutcome miss() {
         return engine.take(0, -1L - random.nextInt(load), 0);
     }
 }

@@ -28,7 +28,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.PackedTask;
@@ -268,7 +268,7 @@ class OutboundBytesTest {
     }
 
     private byte[] blob(ClassPathEntry entry) throws IOException {
-        try (InputStream in = client.pieces().read(Objects.requireNonNull(BlobReference.parse(entry.blob())))) {
+        try (InputStream in = client.blobClient().read(Objects.requireNonNull(BlobReference.parse(entry.blob())))) {
             return in.readAllBytes();
         }
     }

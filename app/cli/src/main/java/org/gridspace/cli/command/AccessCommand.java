@@ -52,7 +52,7 @@ public final class AccessCommand extends BaseCommand {
         String next = file == null ? "" : readAndValidate(file);
         try (TrackerLookup grid = network.findTracker(err());
                 SpaceClient client = grid.connect(space)) {
-            String text = client.onlooker().access(next).get();
+            String text = client.queries().access(next).get();
             AccessRules.splitLimits(text).forEach(mistake -> err().println("gridspace access: " + mistake));
             if (client.credentials() == null) {
                 err().println("gridspace access: this grid has no credentials, so the rules are"

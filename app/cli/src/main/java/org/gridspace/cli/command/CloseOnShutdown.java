@@ -20,7 +20,7 @@ import org.gridspace.server.chunk.ChunkDirectory;
  */
 final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.console.command.CloseOnShutdown");
+    private static final Logger LOG = System.getLogger(CloseOnShutdown.class.getName());
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
     private final T resource;

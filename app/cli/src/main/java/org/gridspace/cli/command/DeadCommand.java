@@ -11,7 +11,7 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.client.Onlooker;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
@@ -91,7 +91,7 @@ public final class DeadCommand extends EntriesCommand {
                 awaitMatch(scans);
             }
             if (retry || remove) {
-                change(scans.get(), poller.space().onlooker());
+                change(scans.get(), poller.space().queries());
             } else if (export) {
                 export(scans.get());
             } else if (output.json()) {
@@ -116,8 +116,8 @@ public final class DeadCommand extends EntriesCommand {
                 new ConditionChecker(poller.space(), types, name, wanted, doubts, this::warn).predicate();
         // While the command waits, a program may define another version.
         EntryType root = versions.size() == 1 && timeoutMillis == 0 ? versions.get(0) : EntryType.ANY;
-        Onlooker onlooker = poller.space().onlooker();
-        return () -> new DeadEntryScan(onlooker, root, filter);
+        SpaceQueries queries = poller.space().queries();
+        return () -> new DeadEntryScan(queries, root, filter);
     }
 
     private void awaitMatch(Supplier<DeadEntryScan> scans) throws Exception {
@@ -133,14 +133,14 @@ public final class DeadCommand extends EntriesCommand {
     }
 
     /** Sends one request per entry, because a range of numbers could include an entry that has only just died. */
-    private void change(DeadEntryScan scan, Onlooker onlooker) throws Exception {
+    private void change(DeadEntryScan scan, SpaceQueries queries) throws Exception {
         var saved = new EntryExport(this);
         long count = 0;
         for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
             List<CompletableFuture<Boolean>> changes = new ArrayList<>();
             for (DeadEntryScan.Found each : page) {
                 if (!export || saved.printAndFlush(each.entry())) {
-                    changes.add(onlooker.revive(each.number(), remove));
+                    changes.add(queries.revive(each.number(), remove));
                 }
             }
             for (CompletableFuture<Boolean> changed : changes) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.gridspace.client.Onlooker;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.vocabulary.AttemptedEntry;
@@ -14,7 +14,7 @@ import org.gridspace.vocabulary.AttemptedEntry;
  * template cannot name the fields of several versions and subclasses. Confined to one thread.
  */
 final class DeadEntryScan {
-    private final Onlooker space;
+    private final SpaceQueries space;
     private final EntryType root;
     private final Predicate<PackedEntry> filter;
     private long reached;
@@ -23,7 +23,7 @@ final class DeadEntryScan {
     record Found(long number, PackedEntry entry, int attempts, String reason) {}
 
     /** @param root a supertype of all entries that can match */
-    DeadEntryScan(Onlooker space, EntryType root, Predicate<PackedEntry> filter) {
+    DeadEntryScan(SpaceQueries space, EntryType root, Predicate<PackedEntry> filter) {
         this.space = space;
         this.root = root;
         this.filter = filter;

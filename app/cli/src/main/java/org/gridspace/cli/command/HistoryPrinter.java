@@ -18,7 +18,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Story;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.gridspace.webui.model.EntryHistory;
@@ -115,7 +115,7 @@ final class HistoryPrinter {
 
     /** Returns the values as {@code read} prints them, but only the beginning of a long one. */
     private static Map<String, @Nullable Object> fields(Found entry) {
-        List<Cell> cells = entry.story().cells();
+        List<FieldPreview> cells = entry.story().cells();
         EntryType type = entry.page().type(entry.story().type());
         var fields = new LinkedHashMap<String, @Nullable Object>();
         if (!cells.isEmpty()) {

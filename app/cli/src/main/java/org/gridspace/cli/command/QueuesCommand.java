@@ -93,7 +93,7 @@ public final class QueuesCommand extends LookupCommand {
 
         /** A program can pause or limit a class before the space knows it. */
         private boolean isThrottled(SpaceClient client) throws Exception {
-            return client.onlooker().look(new Question.Flows(), Answer.Flows.class).get().throttles().stream()
+            return client.queries().look(new Question.Flows(), Answer.Flows.class).get().throttles().stream()
                     .anyMatch(each -> each.className().equals(className));
         }
     }

@@ -26,7 +26,7 @@ public final class ReadCommand extends MatchCommand {
     @Override
     boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception {
         Optional<PackedEntry> match = FutureAwaiter.await(
-                client.onlooker().read(template, timeoutMillis).future());
+                client.queries().read(template, timeoutMillis).future());
         if (readsAll && match.isPresent()) {
             printAll(client, template);
         } else {

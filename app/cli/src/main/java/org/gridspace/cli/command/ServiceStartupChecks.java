@@ -22,7 +22,7 @@ import org.gridspace.keys.NotAdmitted;
  */
 final class ServiceStartupChecks {
     // Logging configurations may use this name.
-    private static final Logger LOG = LogManager.getLogger("org.gridspace.console.command.ServiceStartupChecks");
+    private static final Logger LOG = LogManager.getLogger(ServiceStartupChecks.class.getName());
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LEADER_WARNING_INTERVAL = Duration.ofSeconds(10);
     private static final int PROBE_MILLIS = 1_000;

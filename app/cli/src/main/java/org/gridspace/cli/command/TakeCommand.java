@@ -26,7 +26,7 @@ public final class TakeCommand extends MatchCommand {
 
     @Override
     boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception {
-        PendingMatch<PackedEntry> match = client.onlooker().takeInto(template, timeoutMillis, entry -> {
+        PendingMatch<PackedEntry> match = client.queries().takeInto(template, timeoutMillis, entry -> {
             print(entry);
             if (out().checkError()) {
                 throw new CommandFailedException(ExitCode.FAILED, "cannot print the entry, so it stays in the space");

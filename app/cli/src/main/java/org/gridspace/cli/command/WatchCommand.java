@@ -35,7 +35,7 @@ public final class WatchCommand extends EntriesCommand {
                             client, known, className, wanted, ConditionChecker.Doubts.WARN, this::warn)
                     .template();
             var outputFailure = new CompletableFuture<Boolean>();
-            SpaceLease lease = FutureAwaiter.await(client.onlooker()
+            SpaceLease lease = FutureAwaiter.await(client.queries()
                     .watchPacked(template, LEASE_MILLIS, (id, number, visible, entry) -> {
                         if (entry != null) {
                             new EntryPrinter(entry).print(out(), output.json());

@@ -13,7 +13,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.Identity;
-import org.gridspace.webui.diagnosis.SpaceMemory;
+import org.gridspace.webui.diagnosis.CrowdedHeap;
 
 /** Finds the spaces that refuse writes, or soon will. It skips those that do not answer or may not be read. Stateless. */
 final class FullSpaceCheck {
@@ -35,10 +35,10 @@ final class FullSpaceCheck {
 
     private static Optional<Finding> check(SpaceAddress space, Identity identity) {
         try (SpaceClient client = SpaceClient.connect(space, identity)) {
-            Answer.Figures figures = client.onlooker()
+            Answer.Figures figures = client.queries()
                     .look(new Question.Figures(), Answer.Figures.class)
                     .join();
-            return SpaceMemory.shortageOf(figures)
+            return CrowdedHeap.shortageOf(figures)
                     .map(
                             memory -> new Finding(
                                     NAME,

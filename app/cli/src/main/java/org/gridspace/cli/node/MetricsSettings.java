@@ -30,6 +30,6 @@ public record MetricsSettings(int port, @Nullable MetricsToken token) {
 
     private static void warn(String problem) {
         // Logging configurations may use this name.
-        System.getLogger("org.gridspace.console.node.MetricsSettings").log(Level.WARNING, "Metrics: " + problem);
+        System.getLogger(MetricsSettings.class.getName()).log(Level.WARNING, "Metrics: " + problem);
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node implements AutoCloseable {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.console.node.Node");
+    private static final Logger LOG = System.getLogger(Node.class.getName());
     private static final long POLL_MILLIS = 1_000;
     private static final long FULL_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long SETTLED_NANOS = TimeUnit.MILLISECONDS.toNanos(700);

@@ -77,7 +77,7 @@ public final class NodeAdminChannel implements AutoCloseable {
      */
     private static Logger log() {
         // Logging configurations may use this name.
-        return System.getLogger("org.gridspace.console.node.NodeAdminChannel");
+        return System.getLogger(NodeAdminChannel.class.getName());
     }
 
     private static void start(Runnable task) {

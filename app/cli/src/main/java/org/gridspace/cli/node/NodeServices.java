@@ -40,7 +40,7 @@ import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.tracker.relay.Relay;
 import org.gridspace.tracker.relay.RelayClient;
 import org.gridspace.vocabulary.HostPort;
-import org.gridspace.webui.diagnosis.SpaceMemory;
+import org.gridspace.webui.diagnosis.CrowdedHeap;
 import org.gridspace.webui.http.MetricsServer;
 import org.gridspace.webui.metrics.HostMetrics;
 import org.gridspace.webui.metrics.Metric;
@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeServices implements AutoCloseable {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.console.node.NodeServices");
+    private static final Logger LOG = System.getLogger(NodeServices.class.getName());
     private static final long DEFAULT_RELAY_RATE = 10 << 20;
     private static final long MOVE_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -471,9 +471,9 @@ final class NodeServices implements AutoCloseable {
      * @param verifies whether to ask the trackers now, which can take seconds
      */
     void describe(NodeStatus status, boolean verifies) {
-        GridConnection grid = verifies
-                ? GridConnection.verified(network.gossip(), trackers)
-                : GridConnection.lastProbed(network.gossip(), trackers);
+        NodeConnection grid = verifies
+                ? NodeConnection.verified(network.gossip(), trackers)
+                : NodeConnection.lastProbed(network.gossip(), trackers);
         status.add("name", name())
                 .add(
                         "grid",
@@ -521,7 +521,7 @@ final class NodeServices implements AutoCloseable {
                 .orTimeout(2, TimeUnit.SECONDS)
                 .exceptionally(closedOrBusy -> Optional.empty())
                 .join()
-                .flatMap(SpaceMemory::shortageOf)
+                .flatMap(CrowdedHeap::shortageOf)
                 .map(memory -> "the space " + replica.name() + " " + memory)
                 .orElse("");
     }

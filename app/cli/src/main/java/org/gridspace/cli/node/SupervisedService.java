@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SupervisedService<T extends AutoCloseable> implements AutoCloseable {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.console.node.SupervisedService");
+    private static final Logger LOG = System.getLogger(SupervisedService.class.getName());
 
     private final String name;
     private final Predicate<T> hasEnded;

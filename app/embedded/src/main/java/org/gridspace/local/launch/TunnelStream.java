@@ -18,7 +18,7 @@ final class TunnelStream {
     private final Tunnel tunnel;
     private final int id;
     private final Runnable onEnd;
-    private final SendWindow window = new SendWindow(System::nanoTime);
+    private final StreamWindow window = new StreamWindow(System::nanoTime);
     private final BlockingQueue<byte[]> received = new LinkedBlockingQueue<>(); // an empty array is the end
     private final AtomicInteger uncredited = new AtomicInteger();
     private final AtomicInteger openDirections = new AtomicInteger(2);
@@ -57,7 +57,7 @@ final class TunnelStream {
 
     /** Accepts bytes from the other side, or its end if there are none. Does not block. */
     void receive(byte[] bytes) throws IOException {
-        if (uncredited.addAndGet(bytes.length) > SendWindow.MAX_BYTES) {
+        if (uncredited.addAndGet(bytes.length) > StreamWindow.MAX_BYTES) {
             throw new IOException("the other side has sent more than its window allows");
         }
         received.add(bytes);
@@ -97,7 +97,7 @@ final class TunnelStream {
             for (byte[] bytes = received.take(); bytes.length > 0; bytes = received.take()) {
                 deliver(to, bytes);
                 delivered += bytes.length;
-                if (delivered >= SendWindow.CREDIT_BYTES) {
+                if (delivered >= StreamWindow.CREDIT_BYTES) {
                     uncredited.addAndGet(-delivered);
                     tunnel.send(Tunnel.CREDIT, id, delivered);
                     delivered = 0;

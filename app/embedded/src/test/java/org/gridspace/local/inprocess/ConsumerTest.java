@@ -24,12 +24,12 @@ import org.gridspace.client.DeadEntry;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.FailedAttempt;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.Postpone;
 import org.gridspace.client.Query;
 import org.gridspace.client.Reject;
 import org.gridspace.client.ResultOptions;
 import org.gridspace.client.Retry;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -176,23 +176,23 @@ class ConsumerTest {
     @EnumSource
     @SuppressWarnings("try")
     void consume_afterTheLastEntry_waitsInTheSpaceWithoutATimeout(Kind kind) throws Exception {
-        Onlooker onlooker = space.standard().client().onlooker();
+        SpaceQueries queries = space.standard().client().queries();
         try (EntryConsumer consumer = consume(kind, ResultOptions.DEFAULT, ConsumerTest::solve)) {
             write(1);
             assertThat(space.take(DONE, LONG)).isPresent();
 
-            await().untilAsserted(() -> assertThat(waitsForWork(onlooker))
+            await().untilAsserted(() -> assertThat(waitsForWork(queries))
                     .hasSize(kind == Kind.THREADS ? 4 : 1)
                     .allMatch(wait -> wait.untilMillis() == Long.MAX_VALUE));
         }
     }
 
-    private static List<Answer.Wait> waitsForWork(Onlooker onlooker) throws Exception {
+    private static List<Answer.Wait> waitsForWork(SpaceQueries queries) throws Exception {
         List<Answer.Wait> found = new ArrayList<>();
         for (Answer.Wait wait :
-                onlooker.look(new Question.Waits(0), Answer.Waiting.class).get().waits()) {
+                queries.look(new Question.Waits(0), Answer.Waiting.class).get().waits()) {
             int type = wait.wanted().get(0).type();
-            if (onlooker.typesOf(List.of(type)).get().get(type).className().equals(Work.class.getName())) {
+            if (queries.typesOf(List.of(type)).get().get(type).className().equals(Work.class.getName())) {
                 found.add(wait);
             }
         }

@@ -85,7 +85,7 @@ class TunnelTest {
 
     @Test
     void connection_inBothDirectionsAtOnce_carriesEveryByteAndTheEnd() throws Exception {
-        var bytes = new byte[3 * SendWindow.MAX_BYTES + 1];
+        var bytes = new byte[3 * StreamWindow.MAX_BYTES + 1];
         new Random(1).nextBytes(bytes);
         List<Socket> ends = connection();
 
@@ -98,11 +98,11 @@ class TunnelTest {
 
     @Test
     void connectionThatNobodyReads_holdsUpNeitherAnotherOneNorLines() throws Exception {
-        Future<?> stuck = sendAndEnd(connection().get(0), new byte[16 * SendWindow.MAX_BYTES]);
+        Future<?> stuck = sendAndEnd(connection().get(0), new byte[16 * StreamWindow.MAX_BYTES]);
         List<Socket> other = connection();
 
-        sendAndEnd(other.get(0), new byte[8 * SendWindow.MAX_BYTES]);
-        assertThat(other.get(1).getInputStream().readAllBytes()).hasSize(8 * SendWindow.MAX_BYTES);
+        sendAndEnd(other.get(0), new byte[8 * StreamWindow.MAX_BYTES]);
+        assertThat(other.get(1).getInputStream().readAllBytes()).hasSize(8 * StreamWindow.MAX_BYTES);
         worker.sendLine("größer");
 
         assertThat(lines.take()).isEqualTo("größer");

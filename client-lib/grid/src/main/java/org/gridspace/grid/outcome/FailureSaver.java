@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.cache.SavedFailure.Key;
 import org.gridspace.cache.SavedFailure.Reference;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.CountedBlob;
 import org.gridspace.code.OpenJars;
@@ -300,8 +300,11 @@ public final class FailureSaver {
             BlobReference stored = BlobReference.parse(blob);
             LocalFile shared = LocalFile.sharedAs(blob);
             if (stored != null) {
-                try (InputStream in =
-                        job.grid().client().pieces().retrying(nanos -> false).read(stored)) {
+                try (InputStream in = job.grid()
+                        .client()
+                        .blobClient()
+                        .retrying(nanos -> false)
+                        .read(stored)) {
                     in.transferTo(to);
                 }
             } else if (shared != null) {

@@ -93,7 +93,7 @@ final class JobRetention {
     CompletableFuture<?> renewTimings() {
         return timingIds()
                 .thenCompose(ids -> CompletableFuture.allOf(ids.stream()
-                        .map(id -> client.onlooker().leaseOf(id).renewAsync(TimingEntry.LEASE_MILLIS))
+                        .map(id -> client.queries().leaseOf(id).renewAsync(TimingEntry.LEASE_MILLIS))
                         .toArray(CompletableFuture[]::new)));
     }
 
@@ -106,7 +106,7 @@ final class JobRetention {
     }
 
     private CompletableFuture<List<Long>> idsBefore(Filter filter, long entry, List<Long> ids) {
-        return client.onlooker()
+        return client.queries()
                 .look(new Question.Browse(filter, entry, true, Question.MOST_LINES), Answer.Page.class)
                 .thenCompose(page -> {
                     page.rows().forEach(row -> ids.add(row.entry()));

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.grid.state.ElementCounters;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.JobStatistics;
@@ -206,7 +206,7 @@ public final class JobStatusReporter {
         }
         StatusEntry entry = StatusEntry.template(job);
         entry.name = name;
-        entry.client = Onlooker.ownName();
+        entry.client = SpaceQueries.ownName();
         entry.sinceMillis = sinceMillis;
         entry.submitted = present.submitted();
         entry.returned = present.returned();

@@ -11,10 +11,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.client.piece.BlobInputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.ChunkNotFoundException;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobInputStream;
+import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.client.chunk.ChunkNotFoundException;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TaskFailed;
@@ -45,7 +45,7 @@ final class LargeResultFetcher {
     private final ThreadPoolExecutor reading = new ThreadPoolExecutor(
             READERS, READERS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), THREADS);
     private final ScheduledThreadPoolExecutor renewing = new ScheduledThreadPoolExecutor(1, THREADS);
-    private volatile Pieces pieces;
+    private volatile BlobClient blobClient;
     private volatile @Nullable GridException lost;
 
     /** Marks the failure to transfer a result, as opposed to the failure to deserialize it. */
@@ -60,10 +60,10 @@ final class LargeResultFetcher {
     /**
      * Creates the fetcher for one job.
      *
-     * @param pieces gives access to the stored chunks
+     * @param blobClient gives access to the stored chunks
      */
-    LargeResultFetcher(Pieces pieces) {
-        this.pieces = pieces;
+    LargeResultFetcher(BlobClient blobClient) {
+        this.blobClient = blobClient;
         reading.allowCoreThreadTimeOut(true);
         renewing.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         renewing.allowCoreThreadTimeOut(true);
@@ -98,7 +98,7 @@ final class LargeResultFetcher {
 
     private void renew(BlobReference what) {
         try {
-            pieces.renew(what);
+            blobClient.renew(what);
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.DEBUG,
@@ -112,7 +112,7 @@ final class LargeResultFetcher {
      * copy and the task would have to run again.
      */
     BlobInputStream open(BlobReference what, TaskFuture<?> future) {
-        Pieces source = pieces;
+        BlobClient source = blobClient;
         return source.read(what, troubledNanos -> {
             if (troubledNanos == 0) {
                 LOG.log(
@@ -121,7 +121,7 @@ final class LargeResultFetcher {
                         String.valueOf(future.task()),
                         String.valueOf(what.length()));
             }
-            return lost == null && pieces == source && !future.isDone() && troubledNanos < RETENTION.toNanos();
+            return lost == null && blobClient == source && !future.isDone() && troubledNanos < RETENTION.toNanos();
         });
     }
 
@@ -138,10 +138,10 @@ final class LargeResultFetcher {
                         new TransferException(problem));
     }
 
-    /** Deletes a result that is no longer needed; see {@link Pieces#dropResult}. */
+    /** Deletes a result that is no longer needed; see {@link BlobClient#dropResult}. */
     void drop(BlobReference what, @Nullable String worker, boolean isTrusted) {
         try {
-            pieces.dropResult(what, idOf(worker), isTrusted);
+            blobClient.dropResult(what, idOf(worker), isTrusted);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot delete a large result; it will expire", e);
         }
@@ -157,7 +157,7 @@ final class LargeResultFetcher {
 
     /** Returns whether the hosts are known to lack a part of a result. An outage is left to the reader. */
     boolean isIncomplete(BlobReference what) {
-        Pieces once = pieces.retrying(troubledNanos -> false);
+        BlobClient once = blobClient.retrying(troubledNanos -> false);
         try {
             if (!once.renew(what)) { // which asks only one host
                 try (BlobInputStream in = once.read(what)) {
@@ -171,8 +171,8 @@ final class LargeResultFetcher {
     }
 
     /** Switches to the hosts of another space. */
-    void moveTo(Pieces successor) {
-        pieces = successor;
+    void moveTo(BlobClient successor) {
+        blobClient = successor;
     }
 
     /** Records that the space is lost. From now on, reads fail instead of waiting for an unreachable host. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerAvailabilityMonitor {
     // Logging configurations may use this name.
-    private static final System.Logger LOG = System.getLogger("org.gridspace.grid.space.WorkerAvailabilityMonitor");
+    private static final System.Logger LOG = System.getLogger(WorkerAvailabilityMonitor.class.getName());
 
     private static final int MAX_SLOTS_PER_WORKER = 512;
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.JobFiles;
 import org.gridspace.code.ProgramJvm;

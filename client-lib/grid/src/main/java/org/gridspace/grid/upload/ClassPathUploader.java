@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.jar.JarFile;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.common.Sha256;
 import org.gridspace.disk.PathFingerprint;

@@ -22,11 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobInputStream;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.ChunkRejectedException;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobInputStream;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.client.chunk.ChunkRejectedException;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.upload.JobInputStore.ContentWriter;
@@ -79,7 +79,7 @@ public final class RetainedBlobs implements AutoCloseable {
     private volatile boolean isSuspended;
 
     /** The hosts of one space. */
-    record Hosts(UUID space, Pieces pieces) {}
+    record Hosts(UUID space, BlobClient blobClient) {}
 
     /** A blob that the job uses. Guarded by its {@link RetainedBlobs}. */
     final class Blob {
@@ -124,8 +124,8 @@ public final class RetainedBlobs implements AutoCloseable {
     }
 
     private static Hosts hostsOf(SpaceClient client, boolean failsFast) {
-        Pieces pieces = failsFast ? client.pieces().retrying(nanos -> nanos < RETRY_NANOS) : client.pieces();
-        return new Hosts(client.address().spaceId(), pieces);
+        BlobClient blobClient = failsFast ? client.blobClient().retrying(nanos -> nanos < RETRY_NANOS) : client.blobClient();
+        return new Hosts(client.address().spaceId(), blobClient);
     }
 
     public UploadMonitor monitor() {
@@ -152,7 +152,7 @@ public final class RetainedBlobs implements AutoCloseable {
             ContentWriter source = copy == null ? content : copy;
             Hosts to = hosts();
             BlobReference uploaded = to == null ? null : tryUpload(monitor.watch(what, source), to);
-            BlobReference reference = uploaded == null ? write(source, Pieces.referenceOnly()) : uploaded;
+            BlobReference reference = uploaded == null ? write(source, BlobClient.referenceOnly()) : uploaded;
             long startNanos = System.nanoTime();
             while (uploaded == null && copy == null && files == null) {
                 to = awaitHosts(startNanos);
@@ -200,7 +200,7 @@ public final class RetainedBlobs implements AutoCloseable {
     /** Uploads content. Returns null if the hosts are unreachable and the upload can wait. */
     private @Nullable BlobReference tryUpload(ContentWriter content, Hosts to) throws IOException {
         try {
-            return write(content, to.pieces().store());
+            return write(content, to.blobClient().store());
         } catch (ProtocolException | ChunkRejectedException | FileSystemException e) {
             throw e;
         } catch (IOException e) {
@@ -219,7 +219,7 @@ public final class RetainedBlobs implements AutoCloseable {
         byte[] unique = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
         try {
             if (to != null) {
-                drop(write(out -> out.write(unique), to.pieces().store()), to);
+                drop(write(out -> out.write(unique), to.blobClient().store()), to);
             }
             return false;
         } catch (IOException e) {
@@ -248,7 +248,7 @@ public final class RetainedBlobs implements AutoCloseable {
     boolean tryAdopt(BlobReference reference, Hosts from, String what) {
         BlobSpool.Copy copy = null;
         if (onOutage != null) {
-            try (BlobInputStream in = from.pieces().read(reference)) {
+            try (BlobInputStream in = from.blobClient().read(reference)) {
                 copy = spool.copyToDiskOrMemory(in::transferTo);
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "Cannot copy data of an earlier job; it is uploaded again", e);
@@ -322,7 +322,7 @@ public final class RetainedBlobs implements AutoCloseable {
     private void drop(BlobReference reference, Hosts at) {
         try {
             if (at.equals(hosts())) {
-                at.pieces().drop(reference);
+                at.blobClient().drop(reference);
             }
         } catch (IOException e) {
             LOG.log(
@@ -340,7 +340,7 @@ public final class RetainedBlobs implements AutoCloseable {
         for (Blob blob : all()) {
             try {
                 Hosts at = hosts();
-                if (at != null && !at.pieces().renew(blob.reference)) {
+                if (at != null && !at.blobClient().renew(blob.reference)) {
                     onLost(blob);
                 }
             } catch (IOException e) {
@@ -372,7 +372,7 @@ public final class RetainedBlobs implements AutoCloseable {
             }
             try {
                 BlobSpool.Copy copy = copy(files, true);
-                if (copy != null && write(copy, Pieces.referenceOnly()).equals(blob.reference)) {
+                if (copy != null && write(copy, BlobClient.referenceOnly()).equals(blob.reference)) {
                     keep(blob, copy);
                 } else if (copy != null) {
                     copy.delete();
@@ -434,10 +434,10 @@ public final class RetainedBlobs implements AutoCloseable {
     /** A copy is uploaded even if the hosts have the blob, because the job that has stored it there may delete it. */
     private void restore(Blob blob, Hosts to) throws IOException {
         ContentWriter copy = blob.copy;
-        boolean uploads = copy != null || blob.isOfTasks() || !to.pieces().renew(blob.reference);
+        boolean uploads = copy != null || blob.isOfTasks() || !to.blobClient().renew(blob.reference);
         if (uploads) {
             ContentWriter source = copy == null ? unchangedFiles(blob) : copy;
-            if (!write(source, to.pieces().store()).equals(blob.reference)) {
+            if (!write(source, to.blobClient().store()).equals(blob.reference)) {
                 throw unrecoverable(blob, "it has changed since it was first uploaded", null);
             }
         }
@@ -454,7 +454,7 @@ public final class RetainedBlobs implements AutoCloseable {
             throw unrecoverable(blob, "this program had no room for a copy in its temporary directory", null);
         }
         try {
-            if (write(files, Pieces.referenceOnly()).equals(blob.reference)) {
+            if (write(files, BlobClient.referenceOnly()).equals(blob.reference)) {
                 return files;
             }
         } catch (IOException e) {

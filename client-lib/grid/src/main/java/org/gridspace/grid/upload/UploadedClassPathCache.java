@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.grid.upload.ClassPathHashCache.Fingerprint;
 import org.gridspace.grid.upload.RetainedBlobs.Hosts;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ public final class UploadedClassPathCache {
             return true;
         }
         try {
-            boolean isStored = hosts.pieces().renew(stored);
+            boolean isStored = hosts.blobClient().renew(stored);
             if (isStored) {
                 put(confirmedNanos, key, System.nanoTime());
             }

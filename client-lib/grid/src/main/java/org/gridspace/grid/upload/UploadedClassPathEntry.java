@@ -2,7 +2,7 @@ package org.gridspace.grid.upload;
 
 import java.util.HexFormat;
 import java.util.List;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.job.ContentKey;
 import org.gridspace.travel.WithheldNames;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.state.JobWarnings;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what the program learns of a task whose process has died. */
 class ResultReaderDeathTest {
     private final TaskFuture<Object> future = new TaskFuture<>(() -> "local", Runnable::run);
-    private static final Pieces NOWHERE = new Pieces(() -> {
+    private static final BlobClient NOWHERE = new BlobClient(() -> {
         throw new IOException("nowhere");
     });
 

@@ -47,8 +47,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
@@ -70,7 +70,7 @@ import org.opentest4j.ValueWrapper;
 
 class ResultReaderTest {
     private final TaskFuture<Object> future = new TaskFuture<>(() -> "local", Runnable::run);
-    private static final Pieces NOWHERE = new Pieces(() -> {
+    private static final BlobClient NOWHERE = new BlobClient(() -> {
         throw new IOException("nowhere");
     });
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.grid.upload.ClassPathHashCache.Fingerprint;
 import org.gridspace.travel.WithheldNames;
 import org.gridspace.vocabulary.ChunkHash;

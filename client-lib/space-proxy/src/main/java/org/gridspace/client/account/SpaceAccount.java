@@ -36,7 +36,7 @@ public record SpaceAccount(List<QueueAccount> queues, List<Problem> problems) {
 
     /** Asks a space for its account, which needs the right {@code read}. */
     public static CompletableFuture<SpaceAccount> read(SpaceClient space) {
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.Accounts(), Answer.Accounts.class)
                 .thenApply(answer -> of(space.address().name(), answer));
     }

@@ -9,7 +9,7 @@ import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 
 /** Turns the values, queries and names in an account into bounded text without control characters. Stateless. */
 final class Words {
@@ -37,7 +37,7 @@ final class Words {
         return QuantityFormat.count(count, "entry", "entries");
     }
 
-    static String value(Cell cell) {
+    static String value(FieldPreview cell) {
         byte[] shown = cell.shown();
         if (shown == null || !cell.isWhole()) {
             return "(a long value)";

@@ -2,8 +2,8 @@ package org.gridspace.client.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class OutstandingRequestsTest {
 
     private PendingRequest take() {
         long sequence = requests.add(
-                number -> new Request.Match(number, MatchKind.TAKE, 0, new Template(0, new byte[0]), 0, 0),
+                number -> new Request.Match(number, MatchKind.TAKE, 0, new EncodedTemplate(0, new byte[0]), 0, 0),
                 0,
                 ReplySink.NONE,
                 null);
@@ -50,7 +50,7 @@ class OutstandingRequestsTest {
 
     private boolean isAcknowledgedSoon(MatchKind kind, long holdMillis, int entryBytes) {
         var acknowledgements = new PendingAcknowledgements(ClientEnvironment.REAL);
-        var request = new Request.Match(2, kind, 0, new Template(0, new byte[0]), 0, holdMillis);
+        var request = new Request.Match(2, kind, 0, new EncodedTemplate(0, new byte[0]), 0, holdMillis);
         var found = new Reply.Found(2, 1, 1, new byte[entryBytes], 0);
         acknowledgements.finished(
                 new ReplyDelivery(new PendingRequest(request, ReplySink.NONE, 0, 0), found, null, true));

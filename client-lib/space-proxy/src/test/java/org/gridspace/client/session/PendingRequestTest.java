@@ -3,8 +3,8 @@ package org.gridspace.client.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
@@ -16,7 +16,7 @@ class PendingRequestTest {
     private static final long SENT = 5_000;
 
     private static long renewedBy(MatchKind kind, long transaction) {
-        var match = new Request.Match(2, kind, transaction, new Template(0, new byte[0]), 0, 0);
+        var match = new Request.Match(2, kind, transaction, new EncodedTemplate(0, new byte[0]), 0, 0);
         var request = new PendingRequest(match, ReplySink.NONE, 0, 0);
         request.sentNanos = SENT;
         return request.renewed(LEASE).nanos();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * intercepted. An array that the program may reference is therefore compared with its last known contents when changes
  * are published, and refreshed when the changes of other processes must become visible. Guarded by the heap lock.
  */
-final class ArrayNode extends Node {
+final class ArrayNode extends LocalNode {
     /** The array's class name, as returned by {@link Class#getName}. */
     final String type;
 

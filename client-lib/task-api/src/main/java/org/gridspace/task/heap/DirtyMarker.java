@@ -76,12 +76,12 @@ final class DirtyMarker {
 
     /** Marks all local objects and arrays as possibly modified by the calling thread. */
     void markAllDirty() {
-        List<Node> all;
+        List<LocalNode> all;
         lock.lock();
         try {
             all = nodeTable.all();
             all.removeIf(node -> node.mustReload); // their contents have not been loaded yet
-            for (Node node : all) {
+            for (LocalNode node : all) {
                 if (node instanceof ArrayNode array) {
                     nodeTable.expose(array);
                 }
@@ -89,7 +89,7 @@ final class DirtyMarker {
         } finally {
             lock.unlock();
         }
-        for (Node node : all) {
+        for (LocalNode node : all) {
             if (node instanceof ObjectNode object) {
                 dirtyFields(object).written = -1;
             }

@@ -207,7 +207,7 @@ final class LocalHeap {
             if (!nodeTable.exposed().isEmpty() || threads.all().stream().anyMatch(ThreadHeapState::hasDirtyFields)) {
                 return false;
             }
-            nodeTable.all().stream().filter(node -> node.published).forEach(Node::discard);
+            nodeTable.all().stream().filter(node -> node.published).forEach(LocalNode::discard);
             nodeTable.dropBuffered();
             countInvalidation();
             watcher.leaveOrder();
@@ -580,7 +580,7 @@ final class LocalHeap {
         List<Monitor> monitors = new ArrayList<>();
         lock.lock();
         try {
-            for (Node node : nodeTable.all()) {
+            for (LocalNode node : nodeTable.all()) {
                 resolver.forget(node);
                 Monitor monitor = node instanceof ObjectNode object ? object.object.madeMonitor() : null;
                 if (monitor != null) {

@@ -17,8 +17,8 @@ final class MonitorPublisher {
     }
 
     /** Acquires from the space each monitor that a local thread holds, before any other process can see the object. */
-    void enter(List<Node> newNodes) {
-        for (Node node : newNodes) {
+    void enter(List<LocalNode> newNodes) {
+        for (LocalNode node : newNodes) {
             Monitor monitor = monitorOf(node);
             Thread owner = monitor == null ? null : monitor.owner();
             if (monitor != null && owner != null && monitor.token() == 0) {
@@ -37,7 +37,7 @@ final class MonitorPublisher {
      * Returns whether another thread has modified one of the objects since it was collected, so that its serialized
      * form may be outdated.
      */
-    boolean wereUsed(List<Node> newNodes) {
+    boolean wereUsed(List<LocalNode> newNodes) {
         heap.lock().lock();
         try {
             return newNodes.stream()
@@ -49,7 +49,7 @@ final class MonitorPublisher {
     }
 
     /** Returns the node's monitor, or null if the node is an array or the monitor has never been used. */
-    private static @Nullable Monitor monitorOf(Node node) {
+    private static @Nullable Monitor monitorOf(LocalNode node) {
         return node instanceof ObjectNode object ? object.object.madeMonitor() : null;
     }
 
@@ -63,8 +63,8 @@ final class MonitorPublisher {
     }
 
     /** Notifies the monitors that publishing their objects has finished. */
-    void complete(List<Node> newNodes) {
-        for (Node node : newNodes) {
+    void complete(List<LocalNode> newNodes) {
+        for (LocalNode node : newNodes) {
             Monitor monitor = monitorOf(node);
             if (monitor != null) {
                 monitor.settled(monitor.token());
@@ -76,9 +76,9 @@ final class MonitorPublisher {
     }
 
     /** Makes the nodes that could not be published local again, and returns their monitors to the space. */
-    void rollBack(List<Node> newNodes) {
+    void rollBack(List<LocalNode> newNodes) {
         List<HeapStep.Monitor> entered = new ArrayList<>();
-        for (Node node : newNodes) {
+        for (LocalNode node : newNodes) {
             Monitor monitor = monitorOf(node);
             heap.lock().lock();
             try {

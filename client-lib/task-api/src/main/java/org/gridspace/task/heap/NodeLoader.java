@@ -130,7 +130,7 @@ final class NodeLoader {
                 return false;
             }
             large.removeIf(node -> {
-                Node here = nodeTable.node(node.node());
+                LocalNode here = nodeTable.node(node.node());
                 return here != null && here.lastWriteEpoch > since;
             });
             pending.addAll(applier.applyUpdate(wanted, news, large));
@@ -170,7 +170,7 @@ final class NodeLoader {
         heap.lock().lock();
         try {
             for (HeapStep.Wanted one : first) {
-                Node node = nodeTable.node(one.node());
+                LocalNode node = nodeTable.node(one.node());
                 if (node instanceof ArrayNode || node != null && !applier.hasStaleArrays()) {
                     applier.applyBuffered(node).forEach(number -> missing.add(new HeapStep.Wanted(number, 0)));
                 }

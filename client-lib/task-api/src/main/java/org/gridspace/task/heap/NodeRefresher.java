@@ -92,8 +92,8 @@ final class NodeRefresher {
         return fresh;
     }
 
-    /** Throws an exception if the node has a {@link Node#problem}. */
-    void check(Node node) {
+    /** Throws an exception if the node has a {@link LocalNode#problem}. */
+    void check(LocalNode node) {
         heap.lock().lock();
         try {
             RuntimeException problem = node.problem;
@@ -217,7 +217,7 @@ final class NodeRefresher {
         List<HeapStep.Wanted> wanted = new ArrayList<>();
         heap.lock().lock();
         try {
-            for (Node node : nodeTable.all()) {
+            for (LocalNode node : nodeTable.all()) {
                 if (node instanceof ArrayNode && node.published) {
                     wanted.add(new HeapStep.Wanted(node.number, Math.max(1, heap.epoch())));
                 }
@@ -238,7 +238,7 @@ final class NodeRefresher {
         List<HeapStep.Wanted> wanted = new ArrayList<>();
         heap.lock().lock();
         try {
-            for (Node node : nodeTable.all()) {
+            for (LocalNode node : nodeTable.all()) {
                 if (node.isStale()
                         && node.problem == null
                         && node.sending == 0
@@ -259,7 +259,7 @@ final class NodeRefresher {
             boolean hasApplied = false; // buffered contents may refer to further objects
             heap.lock().lock();
             try {
-                for (Node node : nodeTable.all()) {
+                for (LocalNode node : nodeTable.all()) {
                     if (node instanceof ObjectNode object) {
                         boolean wasStale = node.isStale();
                         applier.applyBuffered(object);

@@ -91,7 +91,7 @@ final class NodeResolver {
         }
     }
 
-    private static void addUnpublished(Node node, UnpublishedNodes unpublished) {
+    private static void addUnpublished(LocalNode node, UnpublishedNodes unpublished) {
         node.publisher = unpublished;
         unpublished.nodes.add(node);
     }
@@ -116,7 +116,7 @@ final class NodeResolver {
      * Drops the node's buffered contents, because they lack the changes that are about to be sent. Requires the heap
      * lock.
      */
-    void onSend(Node node) {
+    void onSend(LocalNode node) {
         nodeTable.dropBuffered(node.number);
     }
 
@@ -139,7 +139,7 @@ final class NodeResolver {
     }
 
     /** Makes a node's object or array local to this process again. Requires the heap lock. */
-    void forget(Node node) {
+    void forget(LocalNode node) {
         if (node instanceof ObjectNode object) {
             object.object.gridspace$old = false;
             object.object.node = null;
@@ -283,7 +283,7 @@ final class NodeResolver {
     }
 
     /** Returns a snapshot of the last known encoded value in the space of each field or element. */
-    byte[][] known(Node node) {
+    byte[][] known(LocalNode node) {
         heap.lock().lock();
         try {
             return node.slots().clone();

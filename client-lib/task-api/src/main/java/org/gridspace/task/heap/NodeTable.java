@@ -91,7 +91,7 @@ final class NodeTable {
     }
 
     @Nullable
-    Node node(long number) {
+    LocalNode node(long number) {
         ObjectNode object = object(number);
         return object == null ? array(number) : object;
     }
@@ -120,9 +120,9 @@ final class NodeTable {
         return objects.size() + arrays.size();
     }
 
-    List<Node> all() {
+    List<LocalNode> all() {
         removeCollected();
-        List<Node> all = new ArrayList<>(arrays.values());
+        List<LocalNode> all = new ArrayList<>(arrays.values());
         for (ObjectReference reference : objects.values()) {
             ObjectNode node = reference.get();
             if (node != null) {

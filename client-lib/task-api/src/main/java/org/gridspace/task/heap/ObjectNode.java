@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * This process's bookkeeping for one object that is shared between processes. Guarded by the heap lock unless noted
  * otherwise.
  */
-final class ObjectNode extends Node {
+final class ObjectNode extends LocalNode {
     final HeapObject object;
     final FieldList fields;
     /** The last known encoded value in the space of each field. */

@@ -23,8 +23,8 @@ final class PendingHeapChanges {
     private final LocalHeap heap;
     private final UnpublishedNodes unpublished;
     private final List<Candidate> candidates = new ArrayList<>();
-    private final Map<Node, List<HeapPart>> written = new LinkedHashMap<>();
-    private final List<Node> sent = new ArrayList<>();
+    private final Map<LocalNode, List<HeapPart>> written = new LinkedHashMap<>();
+    private final List<LocalNode> sent = new ArrayList<>();
     private final List<Runnable> undoActions = new ArrayList<>();
     /** The actions in {@link #undoActions} that apply to writes made by other threads. */
     private final List<Runnable> otherThreadUndoActions = new ArrayList<>();
@@ -44,7 +44,7 @@ final class PendingHeapChanges {
      * @param must whether the slot must be sent even if it is unchanged
      */
     private record Candidate(
-            Node node,
+            LocalNode node,
             int at,
             byte[] base,
             byte[] slot,
@@ -223,7 +223,7 @@ final class PendingHeapChanges {
     /** Encodes all new nodes, including those that are discovered in the process. */
     private void encodeNewNodes() {
         for (; encodedNodeCount < unpublished.nodes.size(); encodedNodeCount++) {
-            Node node = unpublished.nodes.get(encodedNodeCount);
+            LocalNode node = unpublished.nodes.get(encodedNodeCount);
             if (node instanceof ObjectNode object) {
                 for (int field = 0; field < object.known.length; field++) {
                     object.known[field] = slot(object, field, SlotCodec.NULL);
@@ -261,13 +261,13 @@ final class PendingHeapChanges {
             }
         }
         List<HeapChange> changes = new ArrayList<>();
-        for (Node node : unpublished.nodes) {
+        for (LocalNode node : unpublished.nodes) {
             changes.add(creationOf(node));
             sent.add(node);
         }
         written.forEach((node, parts) -> changes.add(new HeapChange.Written(node.number, parts)));
         sent.addAll(written.keySet());
-        for (Node node : sent) {
+        for (LocalNode node : sent) {
             node.sending++;
             heap.resolver().onSend(node);
         }
@@ -302,7 +302,7 @@ final class PendingHeapChanges {
         }
     }
 
-    private void write(Node node, HeapPart part) {
+    private void write(LocalNode node, HeapPart part) {
         written.computeIfAbsent(node, unused -> new ArrayList<>()).add(part);
     }
 
@@ -324,7 +324,7 @@ final class PendingHeapChanges {
         }
     }
 
-    private static HeapChange creationOf(Node node) {
+    private static HeapChange creationOf(LocalNode node) {
         List<HeapPart> parts = new ArrayList<>();
         if (node instanceof ObjectNode object) {
             addSlots(object.known, parts);
@@ -370,7 +370,7 @@ final class PendingHeapChanges {
 
     /** Records that the space has applied the changes at the given epoch. Requires the heap lock. */
     void done(long epoch) {
-        for (Node node : sent) {
+        for (LocalNode node : sent) {
             node.sending--;
             node.lastWriteEpoch = epoch;
             node.published = true;
@@ -393,7 +393,7 @@ final class PendingHeapChanges {
      */
     void discard() {
         otherThreadUndoActions.forEach(Runnable::run);
-        for (Node node : sent) {
+        for (LocalNode node : sent) {
             node.sending--;
             if (node.published) {
                 node.discard();

@@ -15,7 +15,7 @@ final class UnpublishedNodes implements AutoCloseable {
     private static final ThreadLocal<@Nullable UnpublishedNodes> CURRENT = new ThreadLocal<>();
 
     final LocalHeap heap;
-    final List<Node> nodes = new ArrayList<>();
+    final List<LocalNode> nodes = new ArrayList<>();
 
     /** Keeps the nodes that the serialized data refers to reachable until the space has received the data. */
     final List<ObjectNode> referred = new ArrayList<>();

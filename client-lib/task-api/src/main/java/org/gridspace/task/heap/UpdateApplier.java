@@ -69,7 +69,7 @@ final class UpdateApplier {
         List<Long> missing = new ArrayList<>();
         List<HeapNews.Node> objects = new ArrayList<>();
         for (HeapNews.Node node : contents) {
-            Node here = nodeTable.node(node.node());
+            LocalNode here = nodeTable.node(node.node());
             if (here == null && node instanceof HeapNews.Whole whole) {
                 if (staysCurrent(whole)) {
                     nodeTable.buffer(node);
@@ -135,7 +135,7 @@ final class UpdateApplier {
         Set<Long> mentioned = new HashSet<>();
         news.nodes().forEach(node -> mentioned.add(node.node()));
         for (HeapStep.Wanted one : wanted) {
-            Node here = mentioned.contains(one.node()) ? null : nodeTable.node(one.node());
+            LocalNode here = mentioned.contains(one.node()) ? null : nodeTable.node(one.node());
             if (here != null && !here.mustReload) {
                 here.markUpToDate(news.epoch());
             }
@@ -144,7 +144,7 @@ final class UpdateApplier {
 
     private void told(HeapNews.Node told) {
         nodeTable.dropBuffered(told.node());
-        Node here = nodeTable.node(told.node());
+        LocalNode here = nodeTable.node(told.node());
         if (here == null) {
             return;
         }
@@ -162,7 +162,7 @@ final class UpdateApplier {
         }
     }
 
-    private void outdate(Node node, long version) {
+    private void outdate(LocalNode node, long version) {
         node.markStale(version);
         if (node instanceof ObjectNode) {
             if (outdated.size() < MAX_PREFETCH_CANDIDATES) {
@@ -174,12 +174,12 @@ final class UpdateApplier {
         }
     }
 
-    private boolean isNewer(Node here, HeapNews.Node told) {
+    private boolean isNewer(LocalNode here, HeapNews.Node told) {
         return here.isStale() ? told.version() > here.seen || here.mustReload : told.version() > heap.epoch();
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch")
-    private void apply(Node here, HeapNews.Node told, long epoch, List<Long> missing) {
+    private void apply(LocalNode here, HeapNews.Node told, long epoch, List<Long> missing) {
         List<HeapPart> parts;
         if (told instanceof HeapNews.Whole whole) {
             parts = whole.parts();
@@ -220,13 +220,13 @@ final class UpdateApplier {
      * Buffers contents for later use. If this process is sending changes to the node, the contents may lack those
      * changes, so they are dropped and fetched again later.
      */
-    private void keep(Node here, HeapNews.Node contents) {
+    private void keep(LocalNode here, HeapNews.Node contents) {
         if (here.sending == 0) {
             nodeTable.buffer(contents);
         }
     }
 
-    private void fill(Node here, List<HeapPart> parts, boolean whole) {
+    private void fill(LocalNode here, List<HeapPart> parts, boolean whole) {
         if (here instanceof ObjectNode object) {
             fill(object, parts, whole);
             outdated.remove(object.number);
@@ -397,7 +397,7 @@ final class UpdateApplier {
     /**
      * Applies buffered contents to an object or array. Returns the numbers of the arrays that must be fetched first.
      */
-    List<Long> applyBuffered(Node node) {
+    List<Long> applyBuffered(LocalNode node) {
         HeapNews.Node contents = nodeTable.buffered(node.number);
         List<Long> missing = new ArrayList<>();
         if (contents != null && node.isStale() && node.sending == 0) {

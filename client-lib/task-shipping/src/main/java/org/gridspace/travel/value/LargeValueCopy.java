@@ -33,7 +33,7 @@ public final class LargeValueCopy {
         ReadHooks hooks = generators.after(first);
         this.file = file;
         bytes = Files.size(file);
-        try (InputStream in = new BufferedInputStream(ValueFiles.open(file), BUFFER_BYTES)) {
+        try (InputStream in = new BufferedInputStream(LargeValueFiles.open(file), BUFFER_BYTES)) {
             objects = ObjectGraph.readAll(in, bytes, loader, hooks);
         }
         snapshot = GraphSnapshot.of(objects.get(objects.size() - 1), scope);

@@ -13,7 +13,7 @@ import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.IndexedEntrySet;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +142,7 @@ public final class EntryClassView {
                 values[index] = new byte[value.remaining()];
                 value.duplicate().get(values[index]);
             }
-            var template = new Template(type.node.id(), PackedFields.pack(values));
+            var template = new EncodedTemplate(type.node.id(), PackedFields.pack(values));
             set.first(CompiledTemplate.of(type.node, template, store.hash()), id -> {
                 if (store.table().typeId(id) == type.node.id()) {
                     rows.add(new Row(type, store.table().fields(id)));

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.ValueLoad;
 import org.gridspace.server.engine.entries.TypeNode;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.ConditionalEntry;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the entries on disk that a request would bring back into the heap, before the request has been validated. */
 record LoadEstimator(SpaceState state) {
     ValueLoad of(Command.OfSession command) {
-        for (Template asked : templatesOf(command.request().asked())) {
+        for (EncodedTemplate asked : templatesOf(command.request().asked())) {
             if (typeOf(asked, command) == null) { // a command in flight may define it
                 return new ValueLoad("an unknown class", state.store().table().bytesOnDisk());
             }
@@ -37,8 +37,8 @@ record LoadEstimator(SpaceState state) {
         comparedBy(command).forEach(state.store().largeValues()::use);
     }
 
-    private @Nullable TypeNode typeOf(Template asked, Command.OfSession command) {
-        Session session = state.sessions().get(command.session());
+    private @Nullable TypeNode typeOf(EncodedTemplate asked, Command.OfSession command) {
+        SessionState session = state.sessions().get(command.session());
         SessionScope scope = session == null ? null : session.scope();
         return scope == null
                 ? state.types().node(asked.typeIdWithoutFlags())
@@ -48,10 +48,10 @@ record LoadEstimator(SpaceState state) {
     private Map<TypeNode, BitSet> comparedBy(Command.OfSession command) {
         Request request = command.request().asked();
         var compared = new LinkedHashMap<TypeNode, BitSet>();
-        for (Template asked : templatesOf(request)) {
+        for (EncodedTemplate asked : templatesOf(request)) {
             TypeNode type = typeOf(asked, command);
             if (type != null
-                    && state.validator().refusalOf(new Template(type.id(), asked.fields(), asked.conditions()))
+                    && state.validator().refusalOf(new EncodedTemplate(type.id(), asked.fields(), asked.conditions()))
                             == null) {
                 BitSet fields = compared.computeIfAbsent(type, ignored -> new BitSet());
                 fields.or(state.store().largeValues().comparedBy(asked));
@@ -65,7 +65,7 @@ record LoadEstimator(SpaceState state) {
         return compared;
     }
 
-    private static List<Template> templatesOf(Request request) {
+    private static List<EncodedTemplate> templatesOf(Request request) {
         if (request instanceof Operation.Selecting selecting) {
             return selecting.templates();
         } else if (request instanceof ClaimRequest.WriteIf write) {

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -14,14 +14,14 @@ import org.gridspace.server.engine.entries.EntryTable;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.session.BlockedRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.LeasedQuery;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SpaceState;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.wire.LeaseKind;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionView {
     private final SpaceState state;
     private final EntryStore store;
-    private final Session session;
+    private final SessionState session;
     private final @Nullable SessionScope scope;
 
     /**
@@ -65,7 +65,7 @@ public final class SessionView {
     public SessionView(SpaceEngine engine, long number) {
         this.state = engine.state();
         this.store = state.store();
-        Session found = state.sessions().get(number);
+        SessionState found = state.sessions().get(number);
         if (found == null) {
             throw new IllegalArgumentException("there is no session " + number);
         }
@@ -76,7 +76,7 @@ public final class SessionView {
     /** Returns the entries that the transactions of all sessions of a party have taken. Scans all sessions. */
     public static List<StoredEntry> heldBy(SpaceEngine engine, long party) {
         List<StoredEntry> held = new ArrayList<>();
-        for (Session each : engine.state().sessions().all()) {
+        for (SessionState each : engine.state().sessions().all()) {
             if (each.id().party() == party && each.scope() == null) {
                 held.addAll(new SessionView(engine, each.number()).held());
             }
@@ -95,7 +95,7 @@ public final class SessionView {
             return -1;
         }
         EntryStore store = state.store();
-        var pattern = CompiledTemplate.of(type, new Template(type.id(), template.fields()), store.hash());
+        var pattern = CompiledTemplate.of(type, new EncodedTemplate(type.id(), template.fields()), store.hash());
         long visible = store.visible().first(pattern, id -> true);
         return visible >= 0 ? visible : store.held().first(pattern, id -> true);
     }
@@ -164,7 +164,7 @@ public final class SessionView {
 
     /** Returns the size in bytes of a heap of shared objects, or -1 if there is no such heap. */
     public long sizeOf(HeapId id) {
-        SharedHeap heap = state.heaps().get(id);
+        HeapState heap = state.heaps().get(id);
         return heap == null ? -1 : heap.nodes().weight();
     }
 
@@ -175,7 +175,7 @@ public final class SessionView {
 
     /** Returns the number of visible entries of a type that this session's party has written. Scans all of the type. */
     public int countOwn(DefinedType type) {
-        var any = new Template(type.id(), PackedFields.pack(new byte[type.fieldCount()][]));
+        var any = new EncodedTemplate(type.id(), PackedFields.pack(new byte[type.fieldCount()][]));
         int[] count = {0};
         store.visible().first(CompiledTemplate.of(node(type), any, store.hash()), id -> {
             StoredEntry entry = stored(id);
@@ -244,22 +244,22 @@ public final class SessionView {
     }
 
     /** Returns the engine's refusal of an unknown type. */
-    public static Outcome.Refused unknownType() {
+    public static CommandOutcome.Refused unknownType() {
         return RequestValidator.unknownType();
     }
 
     /** Returns the engine's refusal of an unknown lease. */
-    public static Outcome.Refused unknownLease() {
+    public static CommandOutcome.Refused unknownLease() {
         return RequestValidator.unknownLease();
     }
 
     /** Returns the engine's refusal of an unknown transaction. */
-    public static Outcome.Refused unknownTransaction(long id) {
+    public static CommandOutcome.Refused unknownTransaction(long id) {
         return RequestValidator.unknownTransaction(id);
     }
 
     /** Returns the engine's refusal of fields that do not fit their type. */
-    public static Outcome.Refused malformed() {
+    public static CommandOutcome.Refused malformed() {
         return RequestValidator.malformed();
     }
 

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -16,7 +17,6 @@ import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.InspectionTask;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.ValueStore;
@@ -25,8 +25,8 @@ import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.insight.SpaceInspector;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.OutOfScopeException;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.snapshot.SpaceSnapshot;
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * and the same state on every replica. Confined to one thread.
  *
  * <p>Leases and timeouts that are due at a command's timestamp expire before the command is applied. No client input
- * can make {@link #apply} throw. A command that cannot be executed returns {@link Outcome.Refused} and changes nothing.
+ * can make {@link #apply} throw. A command that cannot be executed returns {@link CommandOutcome.Refused} and changes nothing.
  */
 public final class SpaceEngine {
     private final SpaceState state;
@@ -114,9 +114,9 @@ public final class SpaceEngine {
      * @param command the command to apply
      * @param nowMillis the space time, which never decreases (a smaller value is treated as the previous one)
      * @param completions receives the outcomes of earlier requests that complete now
-     * @return the command's outcome, or {@link Outcome.Blocked} if the outcome is delivered later
+     * @return the command's outcome, or {@link CommandOutcome.Blocked} if the outcome is delivered later
      */
-    public Outcome apply(Command command, long nowMillis, Completions completions) {
+    public CommandOutcome apply(Command command, long nowMillis, Completions completions) {
         context.begin(nowMillis, completions);
         state.history().actAs(null);
         state.store().largeValues().beginCommand();
@@ -129,7 +129,7 @@ public final class SpaceEngine {
         lockHandler.processPendingChanges();
         matcher.serveClaims();
         matcher.processRemovals();
-        Outcome outcome = command instanceof Command.OfSession request ? answer(request) : answer(command);
+        CommandOutcome outcome = command instanceof Command.OfSession request ? answer(request) : answer(command);
         lockHandler.processPendingChanges();
         matcher.serveClaims();
         matcher.processRemovals();
@@ -145,7 +145,7 @@ public final class SpaceEngine {
      *
      * @return the outcome, or null if the command must be applied to be answered
      */
-    public @Nullable Outcome answerReadOnly(Command command) {
+    public @Nullable CommandOutcome answerReadOnly(Command command) {
         return questions.answer(command);
     }
 
@@ -262,7 +262,7 @@ public final class SpaceEngine {
 
     /** Returns whether the session is restricted to the entries of its job. Also true for an unknown session. */
     public boolean isScoped(long session) {
-        Session known = sessions.get(session);
+        SessionState known = sessions.get(session);
         return known == null || known.scope() != null;
     }
 
@@ -370,14 +370,14 @@ public final class SpaceEngine {
         return state;
     }
 
-    private Outcome answer(Command.OfSession command) {
+    private CommandOutcome answer(Command.OfSession command) {
         Operation request = command.request();
-        Session session = sessions.get(command.session());
+        SessionState session = sessions.get(command.session());
         if (session == null) {
-            return Outcome.Refused.SESSION_ENDED;
+            return CommandOutcome.Refused.SESSION_ENDED;
         }
         state.history().actAs(session);
-        Outcome before = requestWork.before(request, session);
+        CommandOutcome before = requestWork.before(request, session);
         SessionScope scope = session.scope();
         if (scope == null) {
             return before != null ? before : requestWork.perform(request, session);
@@ -386,10 +386,10 @@ public final class SpaceEngine {
     }
 
     /** Executes a scoped session's request. Every such request must pass the scope check here. */
-    private Outcome answerWithin(SessionScope scope, Operation request, Session session) {
+    private CommandOutcome answerWithin(SessionScope scope, Operation request, SessionState session) {
         try {
             ScopeAccessChecker view = gate.view(session, scope);
-            Outcome outcome = requestWork.perform(gate.filter(request, view), session);
+            CommandOutcome outcome = requestWork.perform(gate.filter(request, view), session);
             view.recordWrites(outcome);
             return outcome;
         } catch (OutOfScopeException e) {
@@ -397,11 +397,11 @@ public final class SpaceEngine {
         }
     }
 
-    private Outcome answer(Command command) {
+    private CommandOutcome answer(Command command) {
         if (command instanceof IdempotentCommand plain) {
-            Session session = sessions.get(plain.session());
+            SessionState session = sessions.get(plain.session());
             if (session == null && plain.session() != 0) {
-                return Outcome.Refused.SESSION_ENDED;
+                return CommandOutcome.Refused.SESSION_ENDED;
             }
             state.history().actAs(session);
             SessionScope scope = session == null ? null : session.scope();
@@ -412,7 +412,7 @@ public final class SpaceEngine {
         return ((ServiceCommand) command).accept(serviceWork);
     }
 
-    private Outcome answerWithin(SessionScope scope, IdempotentCommand command, Session session) {
+    private CommandOutcome answerWithin(SessionScope scope, IdempotentCommand command, SessionState session) {
         try {
             return gate.filter(command, gate.view(session, scope)).accept(sessionHandler);
         } catch (OutOfScopeException e) {

@@ -20,20 +20,20 @@ import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.heap.NamedContents;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.NamedLock;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
-import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
@@ -98,7 +98,7 @@ public final class SpaceUsage {
 
     /** Returns whether the space has entries other than those of jobs, or named objects that do not expire. */
     public boolean hasLastingData() {
-        for (SharedHeap heap : heaps.all()) {
+        for (HeapState heap : heaps.all()) {
             if (heap.expiresAtMillis() == SpaceTime.NEVER || NamedContents.holdsSomething(heap.name(), heap.nodes())) {
                 return true;
             }
@@ -150,9 +150,9 @@ public final class SpaceUsage {
         return sum(party, session -> 1);
     }
 
-    private long sum(long party, ToIntFunction<Session> count) {
+    private long sum(long party, ToIntFunction<SessionState> count) {
         long sum = 0;
-        for (Session session : sessions.all()) {
+        for (SessionState session : sessions.all()) {
             sum += party == 0 || session.id().party() == party ? count.applyAsInt(session) : 0;
         }
         return sum;
@@ -251,7 +251,7 @@ public final class SpaceUsage {
 
     /** Returns the entries that the transactions of a session have taken. Scans these transactions. */
     public Amount takenBy(long session) {
-        Session found = sessions.get(session);
+        SessionState found = sessions.get(session);
         return takenUnder(found == null ? List.of() : found.transactions().values(), 0);
     }
 
@@ -272,7 +272,7 @@ public final class SpaceUsage {
     }
 
     private @Nullable Transaction ownTransaction(long session, long transaction) {
-        Session found = sessions.get(session);
+        SessionState found = sessions.get(session);
         return found == null ? null : found.transactions().get(transaction);
     }
 
@@ -283,20 +283,20 @@ public final class SpaceUsage {
 
     /** Returns whether the request has completed or is blocked, so that a retry is not executed again. */
     public boolean isKnown(Command.Origin request) {
-        Session session = sessions.get(request.session());
+        SessionState session = sessions.get(request.session());
         return isDone(request) || session != null && session.waitsFor(request.sequence());
     }
 
     /** Returns whether the request has completed, so that a retry is answered without being executed again. */
     public boolean isDone(Command.Origin request) {
-        Session session = sessions.get(request.session());
+        SessionState session = sessions.get(request.session());
         return session != null
                 && (session.isFinished(request.sequence()) || session.receipt(request.sequence()) != null);
     }
 
     /** Returns whether a transaction has taken an entry. Its writes serve to drain the space, and may exceed a limit a little. */
     public boolean hasTaken(long sessionId, long transaction) {
-        Session session = transaction == 0 ? null : sessions.get(sessionId);
+        SessionState session = transaction == 0 ? null : sessions.get(sessionId);
         Transaction found = session == null ? null : transactions.get(session, transaction);
         return found != null && !found.taken().isEmpty();
     }
@@ -307,7 +307,7 @@ public final class SpaceUsage {
      * that follows a take does get it if it writes only job entries of up to 32 KiB each, so small results of tasks can use it up.
      */
     public boolean isNeededByConsumer(Command command) {
-        Session session = sessions.get(command.session());
+        SessionState session = sessions.get(command.session());
         if (session == null || !(command instanceof Command.OfSession asked)) {
             return false;
         } else if (asked.request() instanceof Request.Write write) {
@@ -332,7 +332,7 @@ public final class SpaceUsage {
                 && classOf(write.entry()).equals(JOB);
     }
 
-    private boolean isNeededByJob(NewEntry entry, Session session) {
+    private boolean isNeededByJob(NewEntry entry, SessionState session) {
         if (!isJobEntry(entry)) {
             return false;
         }
@@ -373,7 +373,7 @@ public final class SpaceUsage {
         if (request instanceof HeapRequest.FindHeap find) {
             return heaps.named(find.name()) != null;
         }
-        SharedHeap heap =
+        HeapState heap =
                 request instanceof HeapRequest.Sync sync ? heaps.get(sync.step().heap()) : null;
         if (heap == null) {
             return false;
@@ -383,7 +383,7 @@ public final class SpaceUsage {
                 && (step.changes().isEmpty() || heap.nodes().growth(step.changes()) <= 0);
     }
 
-    private static boolean proceedsWithoutWaiting(SharedHeap heap, HeapStep.Wait then, long session) {
+    private static boolean proceedsWithoutWaiting(HeapState heap, HeapStep.Wait then, long session) {
         if (then instanceof HeapStep.Enter enter) {
             NamedLock monitor = heap.monitor(enter.node());
             return enter.timeoutMillis() == 0
@@ -408,7 +408,7 @@ public final class SpaceUsage {
         if (command instanceof Command.OfSession asked
                 && asked.request() instanceof ClaimRequest.Claim claim
                 && claim.groupField() != ClaimRequest.Claim.NO_GROUPS
-                && sessions.get(asked.session()) instanceof Session session
+                && sessions.get(asked.session()) instanceof SessionState session
                 && session.scope() == null
                 && !isDone(asked.origin())) {
             var step = new ServiceCommand.ExtendIndex(claim.template(), claim.groupField(), claim.groupLimit());
@@ -420,7 +420,7 @@ public final class SpaceUsage {
         return null;
     }
 
-    private boolean hasImmediateMatch(List<Template> templates, boolean takes) {
+    private boolean hasImmediateMatch(List<EncodedTemplate> templates, boolean takes) {
         return validator.refusalOfTemplates(templates) != null
                 || validator.patterns(templates).stream().anyMatch(pattern -> store.find(pattern, takes, null) >= 0);
     }

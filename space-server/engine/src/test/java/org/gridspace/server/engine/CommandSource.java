@@ -16,11 +16,11 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.RenewTransactions;
@@ -325,8 +325,8 @@ final class CommandSource {
         return chance(25) ? 0 : random.nextInt(chance(50) ? 10 : 200);
     }
 
-    private Template wideTemplate() {
-        return chance(30) ? new Template(0, new byte[0]) : template();
+    private EncodedTemplate wideTemplate() {
+        return chance(30) ? new EncodedTemplate(0, new byte[0]) : template();
     }
 
     private List<RenewTransactions.Renewal> renewals(long session) {
@@ -369,7 +369,7 @@ final class CommandSource {
         int count = chance(1) ? 0 : chance(60) ? 1 : 1 + random.nextInt(4);
         if (sets.isEmpty() ? chance(95) : chance(20)) {
             long most = chance(1) ? 0 : chance(50) ? Long.MAX_VALUE : 1 + random.nextInt(8);
-            List<Template> templates = chance(50) ? List.of(new Template(0, new byte[0])) : templates();
+            List<EncodedTemplate> templates = chance(50) ? List.of(new EncodedTemplate(0, new byte[0])) : templates();
             return origin.asks(n -> new Request.OpenContents(n, transaction, templates, lease(), most, count));
         }
         long set = anyOf(sets, 4);
@@ -391,13 +391,13 @@ final class CommandSource {
                 n, kind, transaction, template(), chance(1) ? -1 : timeout, holds ? 1 + random.nextInt(200) : 0));
     }
 
-    private Template template() {
+    private EncodedTemplate template() {
         int type = chance(1) ? random.nextInt(20) - 5 : random.nextInt(types.size() + 1);
         List<EntryType.Field> fields = fieldsOf(type);
         boolean anyVersion = shareOfAnyVersion > 0 && type > 0 && chance(shareOfAnyVersion);
         int widths = space.takes.level() >= WholeNumbers.COMPARED_BY_VALUE_SINCE ? 85 : 3;
         int anyWidth = types.equals(WIDTHS) && chance(widths) ? EntryType.ANY_WIDTH : 0;
-        return new Template(
+        return new EncodedTemplate(
                 anyVersion ? EntryType.ANY_VERSION + anyWidth + type : type,
                 fields(fields, chance(50) ? 50 : 90),
                 conditions(fields));
@@ -414,8 +414,8 @@ final class CommandSource {
         return conditions;
     }
 
-    private List<Template> templates() {
-        var templates = new ArrayList<Template>();
+    private List<EncodedTemplate> templates() {
+        var templates = new ArrayList<EncodedTemplate>();
         for (int i = chance(1) ? 0 : 1 + random.nextInt(3); i > 0; i--) {
             templates.add(template());
         }

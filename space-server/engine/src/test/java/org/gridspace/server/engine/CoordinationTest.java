@@ -2,7 +2,7 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand.Vote;
@@ -24,17 +24,17 @@ class CoordinationTest extends TransactionScenario {
         writeUnder(SHARED, "x", "y");
     }
 
-    private Outcome join(byte[] participant, long crashCount) {
+    private CommandOutcome join(byte[] participant, long crashCount) {
         return apply(origin().asks(n -> new Request.Join(n, SHARED, crashCount, participant)));
     }
 
     private void joined(int member, byte[] participant) {
-        assertThat(join(participant, 1)).isEqualTo(new Outcome.Blocked());
+        assertThat(join(participant, 1)).isEqualTo(new CommandOutcome.Blocked());
         TransactionEffect examine = new TransactionEffect.Examine(SHARED, member, participant);
         assertThat(effects()).containsExactly(examine);
         assertThat(retold()).containsExactly(examine);
         done(new TwoPhaseCommitCommand.MemberIs(SHARED, member, "name of " + member));
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Done());
+        assertThat(completed).containsExactly(sequence + ":" + new CommandOutcome.Done());
         completed.clear();
     }
 
@@ -46,7 +46,7 @@ class CoordinationTest extends TransactionScenario {
         done(new TwoPhaseCommitCommand.Told(SHARED, member));
     }
 
-    private Outcome state() {
+    private CommandOutcome state() {
         return apply(origin().asks(n -> new Request.GetState(n, SHARED)));
     }
 
@@ -54,18 +54,18 @@ class CoordinationTest extends TransactionScenario {
     void commit_everybodyPrepared_isDecidedThenToldToEach() {
         joined(0, ONE);
         joined(1, TWO);
-        assertThat(settle(SHARED, true, 5_000)).isEqualTo(new Outcome.Blocked());
+        assertThat(settle(SHARED, true, 5_000)).isEqualTo(new CommandOutcome.Blocked());
         long commit = sequence;
         assertThat(effects())
                 .containsExactly(
                         new TransactionEffect.Prepare(SHARED, 0, ONE), new TransactionEffect.Prepare(SHARED, 1, TWO));
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.VOTING));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.VOTING));
         voted(0, Vote.PREPARED);
         assertThat(retold()).containsExactly(new TransactionEffect.Prepare(SHARED, 1, TWO));
         assertThat(readUnder(0)).isEqualTo("nothing");
         voted(1, Vote.PREPARED);
         assertThat(readUnder(0)).isEqualTo("x,y");
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.COMMITTED));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.COMMITTED));
         assertThat(effects())
                 .containsExactly(
                         new TransactionEffect.Tell(SHARED, 0, ONE, true),
@@ -74,7 +74,8 @@ class CoordinationTest extends TransactionScenario {
         assertThat(retold()).containsExactly(new TransactionEffect.Tell(SHARED, 0, ONE, true));
         assertThat(completed).isEmpty();
         told(0);
-        assertThat(completed).containsExactly(commit + ":" + new Outcome.Settled(TransactionState.COMMITTED, true));
+        assertThat(completed)
+                .containsExactly(commit + ":" + new CommandOutcome.Settled(TransactionState.COMMITTED, true));
         refused(origin().asks(n -> new Request.GetState(n, SHARED)), Refusal.UNKNOWN_TRANSACTION);
     }
 
@@ -85,7 +86,8 @@ class CoordinationTest extends TransactionScenario {
         effects();
         voted(0, Vote.NOT_CHANGED);
         assertThat(effects()).isEmpty();
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Settled(TransactionState.COMMITTED, true));
+        assertThat(completed)
+                .containsExactly(sequence + ":" + new CommandOutcome.Settled(TransactionState.COMMITTED, true));
         assertThat(readUnder(0)).isEqualTo("x,y");
     }
 
@@ -102,7 +104,8 @@ class CoordinationTest extends TransactionScenario {
         assertThat(readUnder(0)).isEqualTo("nothing");
         refused(origin().asks(n -> new Request.Settle(n, SHARED, true, 0)), Refusal.CANNOT_COMMIT);
         told(0);
-        assertThat(completed).containsExactly(commit + ":" + new Outcome.Settled(TransactionState.ABORTED, true));
+        assertThat(completed)
+                .containsExactly(commit + ":" + new CommandOutcome.Settled(TransactionState.ABORTED, true));
     }
 
     @Test
@@ -110,11 +113,12 @@ class CoordinationTest extends TransactionScenario {
         joined(0, ONE);
         settle(SHARED, true, 5_000);
         tick(5_000);
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Settled(TransactionState.VOTING, false));
+        assertThat(completed)
+                .containsExactly(sequence + ":" + new CommandOutcome.Settled(TransactionState.VOTING, false));
         tick(54_999);
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.VOTING));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.VOTING));
         tick(1);
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.ABORTED));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.ABORTED));
         assertThat(engine.state().transactions().size()).isEqualTo(1);
         tick(60_000);
         assertThat(engine.state().transactions().size()).isZero();
@@ -126,11 +130,12 @@ class CoordinationTest extends TransactionScenario {
         settle(SHARED, true, 5_000);
         voted(0, Vote.PREPARED);
         tick(5_000);
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Settled(TransactionState.COMMITTED, false));
+        assertThat(completed)
+                .containsExactly(sequence + ":" + new CommandOutcome.Settled(TransactionState.COMMITTED, false));
         tick(500_000);
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.COMMITTED));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.COMMITTED));
         refused(origin().asks(n -> new Request.Settle(n, SHARED, false, 0)), Refusal.CANNOT_ABORT);
-        assertThat(settle(SHARED, true, 0)).isEqualTo(new Outcome.Settled(TransactionState.COMMITTED, false));
+        assertThat(settle(SHARED, true, 0)).isEqualTo(new CommandOutcome.Settled(TransactionState.COMMITTED, false));
         told(0);
         assertThat(engine.state().transactions().size()).isZero();
     }
@@ -138,10 +143,11 @@ class CoordinationTest extends TransactionScenario {
     @Test
     void abort_tellsParticipants() {
         joined(0, ONE);
-        assertThat(settle(SHARED, false, 5_000)).isEqualTo(new Outcome.Blocked());
+        assertThat(settle(SHARED, false, 5_000)).isEqualTo(new CommandOutcome.Blocked());
         assertThat(effects()).containsExactly(new TransactionEffect.Tell(SHARED, 0, ONE, false));
         told(0);
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Settled(TransactionState.ABORTED, true));
+        assertThat(completed)
+                .containsExactly(sequence + ":" + new CommandOutcome.Settled(TransactionState.ABORTED, true));
     }
 
     @Test
@@ -155,7 +161,7 @@ class CoordinationTest extends TransactionScenario {
         told(0);
         assertThat(completed)
                 .hasSize(2)
-                .allMatch(text -> text.endsWith("" + new Outcome.Settled(TransactionState.ABORTED, true)));
+                .allMatch(text -> text.endsWith("" + new CommandOutcome.Settled(TransactionState.ABORTED, true)));
     }
 
     @Test
@@ -163,7 +169,7 @@ class CoordinationTest extends TransactionScenario {
         joined(0, ONE);
         tick(30_000);
         assertThat(effects()).containsExactly(new TransactionEffect.Tell(SHARED, 0, ONE, false));
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.ABORTED));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.ABORTED));
         refused(
                 origin().asks(n -> new Request.Write(n, SHARED, entry(1, base, "x", "y"))),
                 Refusal.UNKNOWN_TRANSACTION);
@@ -182,8 +188,8 @@ class CoordinationTest extends TransactionScenario {
     @Test
     void join_again_isOneParticipant() {
         joined(0, ONE);
-        assertThat(join(ONE.clone(), 1)).isEqualTo(new Outcome.Done());
-        assertThat(join(TWO, 1)).isEqualTo(new Outcome.Blocked());
+        assertThat(join(ONE.clone(), 1)).isEqualTo(new CommandOutcome.Done());
+        assertThat(join(TWO, 1)).isEqualTo(new CommandOutcome.Blocked());
         done(new TwoPhaseCommitCommand.MemberIs(SHARED, 1, "name of 0"));
         effects();
         settle(SHARED, true, 5_000);
@@ -195,7 +201,7 @@ class CoordinationTest extends TransactionScenario {
         joined(0, ONE);
         refused(origin().asks(n -> new Request.Join(n, SHARED, 2, ONE)), Refusal.CRASH_COUNT);
         assertThat(effects()).containsExactly(new TransactionEffect.Tell(SHARED, 0, ONE, false));
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.ABORTED));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.ABORTED));
     }
 
     @Test
@@ -204,7 +210,7 @@ class CoordinationTest extends TransactionScenario {
         join(TWO, 2);
         done(new TwoPhaseCommitCommand.MemberIs(SHARED, 1, "name of 0"));
         assertThat(completed).hasSize(1).first().asString().contains("CRASH_COUNT");
-        assertThat(state()).isEqualTo(new Outcome.StateIs(TransactionState.ABORTED));
+        assertThat(state()).isEqualTo(new CommandOutcome.StateIs(TransactionState.ABORTED));
     }
 
     @Test
@@ -212,13 +218,13 @@ class CoordinationTest extends TransactionScenario {
         join(ONE, 1);
         done(new TwoPhaseCommitCommand.MemberRefused(SHARED, 0, "some.Class isn't accepted"));
         assertThat(completed).hasSize(1).first().asString().contains("CANNOT_JOIN");
-        assertThat(settle(SHARED, true, 0)).isEqualTo(new Outcome.Settled(TransactionState.COMMITTED, true));
+        assertThat(settle(SHARED, true, 0)).isEqualTo(new CommandOutcome.Settled(TransactionState.COMMITTED, true));
     }
 
     @Test
     void join_stillExaminedAtTheCommit_comesTooLate() {
         join(ONE, 1);
-        assertThat(settle(SHARED, true, 0)).isEqualTo(new Outcome.Settled(TransactionState.COMMITTED, true));
+        assertThat(settle(SHARED, true, 0)).isEqualTo(new CommandOutcome.Settled(TransactionState.COMMITTED, true));
         assertThat(completed).hasSize(1).first().asString().contains("CANNOT_JOIN");
     }
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 
 /**
  * Formats records as text, including the contents of their arrays, so that the output of two engines can be compared.
@@ -28,7 +28,7 @@ final class Deep {
 
     private static String record(Object value) {
         var text = new StringBuilder(value.getClass().getSimpleName()).append('(');
-        boolean isRefusal = value.getClass().getName().equals(Outcome.Refused.class.getName());
+        boolean isRefusal = value.getClass().getName().equals(CommandOutcome.Refused.class.getName());
         try {
             for (RecordComponent component : value.getClass().getRecordComponents()) {
                 var accessor = component.getAccessor();

@@ -11,9 +11,9 @@ import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -42,7 +42,7 @@ class EngineAccountTest extends EngineScenario {
     /** Claims the first entry with groups by the field {@code a}, and rejects it. */
     private void rejectFirst() {
         var retry = new RetryPolicy(2, 100, 100);
-        var claimed = (Outcome.Attempted)
+        var claimed = (CommandOutcome.Attempted)
                 apply(origin().asks(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0, 0, 1)));
         long claim = claimed.entries().get(0).transaction();
         apply(origin().asks(n -> new ClaimRequest.Release(n, claim, ClaimRequest.Release.Kind.REJECTED, 0, "bad")));
@@ -138,7 +138,7 @@ class EngineAccountTest extends EngineScenario {
                         tuple(State.DEAD, false, 1L), tuple(State.DEAD, true, 4L), tuple(State.BUSY, false, 5L));
     }
 
-    private Outcome claim(int type, long timeoutMillis, String... fields) {
+    private CommandOutcome claim(int type, long timeoutMillis, String... fields) {
         var retry = new RetryPolicy(9, 100, 100);
         return apply(origin().asks(n -> new ClaimRequest.Claim(
                 n, template(type, fields), timeoutMillis, retry, 1, 0, ClaimRequest.Claim.NO_GROUPS, 1)));
@@ -165,14 +165,14 @@ class EngineAccountTest extends EngineScenario {
             apply(origin().asks(n -> new ClaimRequest.WriteAfter(n, entry(FOREVER, base, "a", "b"), 1_000_000)));
         }
         write(base, "a", "b");
-        long claim = ((Outcome.Attempted) claim(base, 0, null, null))
+        long claim = ((CommandOutcome.Attempted) claim(base, 0, null, null))
                 .entries()
                 .get(0)
                 .transaction();
         apply(origin().asks(n -> new ClaimRequest.Release(n, claim, ClaimRequest.Release.Kind.FAILED, 5_000, "bad")));
         long examined = engine.examinedEntries();
 
-        var retried = (Outcome.Committed) apply(origin().asks(n -> new ClaimRequest.EndDelay(
+        var retried = (CommandOutcome.Committed) apply(origin().asks(n -> new ClaimRequest.EndDelay(
                 n, template(base, null, null), 0, FOREVER, ClaimRequest.EndDelay.Kind.RETRY)));
 
         assertThat(retried.entryIds()).hasSize(1);

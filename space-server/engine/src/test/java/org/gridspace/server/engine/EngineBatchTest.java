@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +21,13 @@ class EngineBatchTest extends EngineScenario {
         NewEntry good = entry(FOREVER, base, "x", "1");
         NewEntry bad = entry(0, base, "x", "2");
         assertThat(apply(origin().asks(n -> new Request.WriteBatch(n, 0, List.of(good, bad)))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         assertThat(apply(origin().asks(n -> new Request.WriteBatch(n, 0, List.of()))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         assertThat(take(base, null, null)).isEqualTo("nothing");
         var batch = origin().asks(n -> new Request.WriteBatch(n, 0, List.of(good, entry(100, base, "x", "2"))));
-        Outcome written = apply(batch);
-        assertThat(written).isInstanceOfSatisfying(Outcome.WrittenBatch.class, outcome -> {
+        CommandOutcome written = apply(batch);
+        assertThat(written).isInstanceOfSatisfying(CommandOutcome.WrittenBatch.class, outcome -> {
             assertThat(outcome.entryIds()).hasSize(2).isSorted();
             assertThat(outcome.expiresAtMillis()).containsExactly(FOREVER, now + 100);
         });
@@ -42,18 +42,18 @@ class EngineBatchTest extends EngineScenario {
         write(base, "z", "3");
         write(base, "x", "4");
         write(sub, "x", "5", "c");
-        List<Template> either =
+        List<EncodedTemplate> either =
                 List.of(template(base, "x", null), template(base, null, "1"), template(base, "y", null));
         var batch = origin().asks(n -> new Request.TakeBatch(n, 0, either, 0, 3));
         assertThat(texts(apply(batch))).containsExactly("x,1", "y,2", "x,4");
         assertThat(texts(apply(batch))).containsExactly("x,1", "y,2", "x,4");
         assertThat(texts(takeBatch(either, 0, Long.MAX_VALUE))).containsExactly("x,5,c");
-        assertThat(takeBatch(either, 0, 1)).isEqualTo(new Outcome.NothingFound());
+        assertThat(takeBatch(either, 0, 1)).isEqualTo(new CommandOutcome.NothingFound());
     }
 
     @Test
     void takeBatch_thatWaits_getsWhatOneCommandBrings() {
-        assertThat(takeBatch(List.of(template(base, "x", null)), FOREVER, 2)).isEqualTo(new Outcome.Blocked());
+        assertThat(takeBatch(List.of(template(base, "x", null)), FOREVER, 2)).isEqualTo(new CommandOutcome.Blocked());
         blocked(MatchKind.TAKE, 0, 0, base, null, null);
         var entries = new ArrayList<NewEntry>();
         for (String key : List.of("y", "x", "x", "x")) {
@@ -82,7 +82,7 @@ class EngineBatchTest extends EngineScenario {
         assertThat(texts(page)).containsExactly("x,5");
         assertThat(page.last()).isTrue();
         now += 1_000;
-        assertThat(apply(readOn(page.contents(), last(page), 2))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(readOn(page.contents(), last(page), 2))).isInstanceOf(CommandOutcome.Refused.class);
     }
 
     @Test
@@ -97,7 +97,7 @@ class EngineBatchTest extends EngineScenario {
         assertThat(take(base, "x", null)).isEqualTo("x,2");
         assertThat(take(base, "x", null)).isEqualTo("nothing");
         apply(origin().asks(n -> new Request.Abort(n, transaction)));
-        assertThat(apply(readOn(page.contents(), last(page), 2))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(readOn(page.contents(), last(page), 2))).isInstanceOf(CommandOutcome.Refused.class);
         assertThat(take(base, "x", null)).isEqualTo("x,0");
     }
 
@@ -144,20 +144,20 @@ class EngineBatchTest extends EngineScenario {
         return text(apply(origin().asks(n -> new Request.Match(n, kind, 0, ranged(key, comparison, value), 0, 0))));
     }
 
-    private Template ranged(String key, Comparison comparison, String value) {
+    private EncodedTemplate ranged(String key, Comparison comparison, String value) {
         var condition = new Condition(1, comparison, bytes(value));
-        return new Template(base, pack(key, null), List.of(condition));
+        return new EncodedTemplate(base, pack(key, null), List.of(condition));
     }
 
-    private Outcome takeBatch(List<Template> templates, long timeout, long most) {
+    private CommandOutcome takeBatch(List<EncodedTemplate> templates, long timeout, long most) {
         return apply(origin().asks(n -> new Request.TakeBatch(n, 0, templates, timeout, most)));
     }
 
-    private Outcome.ContentsPage page(Command command) {
-        return (Outcome.ContentsPage) apply(command);
+    private CommandOutcome.ContentsPage page(Command command) {
+        return (CommandOutcome.ContentsPage) apply(command);
     }
 
-    private static long last(Outcome.ContentsPage page) {
+    private static long last(CommandOutcome.ContentsPage page) {
         return page.entries().get(page.entries().size() - 1).entryId();
     }
 

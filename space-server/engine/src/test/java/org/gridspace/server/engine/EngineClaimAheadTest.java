@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Story;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.TypeStatistics;
@@ -42,7 +42,7 @@ class EngineClaimAheadTest extends EngineScenario {
         engine.keepHistory(() -> Long.MAX_VALUE, number -> "program" + number);
     }
 
-    private Outcome ask(LongFunction<Operation> request) {
+    private CommandOutcome ask(LongFunction<Operation> request) {
         return apply(origin().asks(request));
     }
 
@@ -51,9 +51,11 @@ class EngineClaimAheadTest extends EngineScenario {
     }
 
     private List<AttemptedEntry> claim(int count, int ahead, int groupField) {
-        Outcome outcome =
+        CommandOutcome outcome =
                 ask(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, TWICE, count, ahead, groupField, 1));
-        return outcome instanceof Outcome.NothingFound ? List.of() : ((Outcome.Attempted) outcome).entries();
+        return outcome instanceof CommandOutcome.NothingFound
+                ? List.of()
+                : ((CommandOutcome.Attempted) outcome).entries();
     }
 
     private static List<Long> ids(List<AttemptedEntry> claims) {
@@ -89,7 +91,8 @@ class EngineClaimAheadTest extends EngineScenario {
     }
 
     private List<AttemptedEntry> dead() {
-        return ((Outcome.Attempted) ask(n -> new ClaimRequest.ListDead(n, template(base, null, null), 0))).entries();
+        return ((CommandOutcome.Attempted) ask(n -> new ClaimRequest.ListDead(n, template(base, null, null), 0)))
+                .entries();
     }
 
     private TypeStatistics statistics() {

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.TypePartition;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClaimRequest.Release.Kind;
 import org.gridspace.wire.LeaseKind;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInfo;
 
 /** Tests the rules for claims, delayed entries and dead entries by example. */
 class EngineClaimTest extends EngineScenario {
-    private static final Template ANY = new Template(0, new byte[0]);
+    private static final EncodedTemplate ANY = new EncodedTemplate(0, new byte[0]);
     private static final RetryPolicy TWICE = new RetryPolicy(2, 100, 100);
 
     @BeforeEach
@@ -41,13 +41,15 @@ class EngineClaimTest extends EngineScenario {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS - (isBelow ? 1 : 0)));
     }
 
-    private Outcome ask(LongFunction<Operation> request) {
+    private CommandOutcome ask(LongFunction<Operation> request) {
         return apply(origin().asks(request));
     }
 
     private List<AttemptedEntry> claim(int count, int ahead) {
-        Outcome outcome = ask(n -> new ClaimRequest.Claim(n, ANY, 0, TWICE, count, ahead));
-        return outcome instanceof Outcome.NothingFound ? List.of() : ((Outcome.Attempted) outcome).entries();
+        CommandOutcome outcome = ask(n -> new ClaimRequest.Claim(n, ANY, 0, TWICE, count, ahead));
+        return outcome instanceof CommandOutcome.NothingFound
+                ? List.of()
+                : ((CommandOutcome.Attempted) outcome).entries();
     }
 
     private AttemptedEntry claimOne() {
@@ -60,16 +62,17 @@ class EngineClaimTest extends EngineScenario {
 
     private void release(AttemptedEntry claim, Kind kind, long delay, String reason) {
         assertThat(ask(n -> new ClaimRequest.Release(n, claim.transaction(), kind, delay, reason)))
-                .isEqualTo(new Outcome.Done());
+                .isEqualTo(new CommandOutcome.Done());
     }
 
     private long writeAfter(long delay, long lease, String value) {
-        return ((Outcome.Written) ask(n -> new ClaimRequest.WriteAfter(n, entry(lease, base, value, "b"), delay)))
+        return ((CommandOutcome.Written)
+                        ask(n -> new ClaimRequest.WriteAfter(n, entry(lease, base, value, "b"), delay)))
                 .entryId();
     }
 
     private List<AttemptedEntry> dead() {
-        return ((Outcome.Attempted) ask(n -> new ClaimRequest.ListDead(n, ANY, 0))).entries();
+        return ((CommandOutcome.Attempted) ask(n -> new ClaimRequest.ListDead(n, ANY, 0))).entries();
     }
 
     @Test
@@ -91,8 +94,9 @@ class EngineClaimTest extends EngineScenario {
     }
 
     private void assertRefused(int type, String text) {
-        Template template = template(type, null, null);
-        long stored = ((Outcome.Written) ask(n -> new Request.Write(n, 0, entry(FOREVER, type, "j", "0")))).entryId();
+        EncodedTemplate template = template(type, null, null);
+        long stored =
+                ((CommandOutcome.Written) ask(n -> new Request.Write(n, 0, entry(FOREVER, type, "j", "0")))).entryId();
         assertThat(Stream.of(
                         ask(n -> new ClaimRequest.Replace(n, stored, template.fields())),
                         ask(n -> new ClaimRequest.Claim(n, template, 0, TWICE, 1, 0)),
@@ -116,7 +120,7 @@ class EngineClaimTest extends EngineScenario {
         write(jobEntry, "j", "1");
         assertRefused(jobEntry, "runs jobs");
         assertThat(ask(n -> new ClaimRequest.Claim(n, ANY, FOREVER, TWICE, 1, 0)))
-                .isEqualTo(new Outcome.Blocked());
+                .isEqualTo(new CommandOutcome.Blocked());
         write(jobEntry, "j", "2");
         assertThat(completed).isEmpty();
     }
@@ -139,14 +143,14 @@ class EngineClaimTest extends EngineScenario {
         write(base, "early", "b");
         release(claimOne(), Kind.FAILED_WITH_DELAY, 5_000);
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.WAITING_ENTRIES));
-        assertThat(ifExists("early")).isEqualTo(new Outcome.NothingFound());
+        assertThat(ifExists("early")).isEqualTo(new CommandOutcome.NothingFound());
 
         write(base, "a", "b");
         AttemptedEntry claim = claimOne();
-        assertThat(ifExists("a")).isEqualTo(new Outcome.Blocked());
+        assertThat(ifExists("a")).isEqualTo(new CommandOutcome.Blocked());
         release(claim, Kind.FAILED, 0);
-        assertThat(ifExists("a")).isEqualTo(new Outcome.Blocked());
-        assertThat(ifExists("other")).isEqualTo(new Outcome.NothingFound());
+        assertThat(ifExists("a")).isEqualTo(new CommandOutcome.Blocked());
+        assertThat(ifExists("other")).isEqualTo(new CommandOutcome.NothingFound());
         assertThat(completed).isEmpty();
         SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
         assertThat(restored.state().store().attempts().retrying().toLongArray())
@@ -166,11 +170,11 @@ class EngineClaimTest extends EngineScenario {
         release(claimOne(), Kind.POSTPONED, 5_000);
         write(base, "a", "dead");
         release(claimOne(), Kind.REJECTED, 0);
-        assertThat(ifExists("a")).isEqualTo(new Outcome.NothingFound());
+        assertThat(ifExists("a")).isEqualTo(new CommandOutcome.NothingFound());
 
         write(50, base, "a", "expiring");
         release(claimOne(), Kind.FAILED, 0);
-        assertThat(ifExists("a")).isEqualTo(new Outcome.Blocked());
+        assertThat(ifExists("a")).isEqualTo(new CommandOutcome.Blocked());
         now += 50;
         dead();
         assertThat(completed).singleElement().asString().contains("nothing");
@@ -218,12 +222,12 @@ class EngineClaimTest extends EngineScenario {
         assertThat(claimOne().entry().entryId()).isEqualTo(planned);
     }
 
-    private Outcome endDelay(ClaimRequest.EndDelay.Kind kind) {
+    private CommandOutcome endDelay(ClaimRequest.EndDelay.Kind kind) {
         return ask(n -> new ClaimRequest.EndDelay(n, ANY, 0, Long.MAX_VALUE, kind));
     }
 
     private long[] changedBy(ClaimRequest.EndDelay.Kind kind) {
-        return ((Outcome.Committed) endDelay(kind)).entryIds();
+        return ((CommandOutcome.Committed) endDelay(kind)).entryIds();
     }
 
     @Test
@@ -247,23 +251,23 @@ class EngineClaimTest extends EngineScenario {
                 .isEqualTo(failed);
     }
 
-    private Outcome ifExists(String value) {
+    private CommandOutcome ifExists(String value) {
         return apply(match(MatchKind.READ_IF_EXISTS, 0, FOREVER, 0, base, value, null));
     }
 
     @Test
     void renewal_ofAnEntryWrittenWithADelay_countsFromItsDueTimeFromLevel7() {
         long delayed = writeAfter(4_000, 1_000, "a");
-        assertThat(renew(delayed, 6_000)).isEqualTo(new Outcome.Granted(now + 6_000));
+        assertThat(renew(delayed, 6_000)).isEqualTo(new CommandOutcome.Granted(now + 6_000));
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.WAITING_ENTRIES));
-        assertThat(renew(delayed, 2_000)).isEqualTo(new Outcome.Granted(now + 6_000));
+        assertThat(renew(delayed, 2_000)).isEqualTo(new CommandOutcome.Granted(now + 6_000));
 
         long postponed = writeAfter(0, FOREVER, "b");
         release(claimOne(), Kind.POSTPONED, 4_000);
-        assertThat(renew(postponed, 5_000)).isEqualTo(new Outcome.Granted(now + 5_000));
+        assertThat(renew(postponed, 5_000)).isEqualTo(new CommandOutcome.Granted(now + 5_000));
     }
 
-    private Outcome renew(long entry, long leaseMillis) {
+    private CommandOutcome renew(long entry, long leaseMillis) {
         return ask(n -> new Request.RenewLease(n, LeaseKind.ENTRY, entry, leaseMillis));
     }
 
@@ -379,7 +383,7 @@ class EngineClaimTest extends EngineScenario {
     void entry_delayedForever_isNotDeadAndCanBeCancelled() {
         long id = writeAfter(FOREVER, 1, "a");
         assertThat(dead()).isEmpty();
-        assertThat(ask(n -> new Request.CancelLease(n, LeaseKind.ENTRY, id))).isEqualTo(new Outcome.Done());
+        assertThat(ask(n -> new Request.CancelLease(n, LeaseKind.ENTRY, id))).isEqualTo(new CommandOutcome.Done());
     }
 
     @Test
@@ -409,7 +413,7 @@ class EngineClaimTest extends EngineScenario {
             release(claimOne(), Kind.REJECTED, 0);
             apply(new IdempotentCommand.Acknowledge(session, sequence, new long[0]));
         }
-        Template wanted = template(base, "a", null);
+        EncodedTemplate wanted = template(base, "a", null);
         assertThat(take(base, "a", null)).isEqualTo("nothing");
         assertThat(text(apply(match(MatchKind.TAKE_IF_EXISTS, 0, FOREVER, 0, base, "a", null))))
                 .isEqualTo("nothing");

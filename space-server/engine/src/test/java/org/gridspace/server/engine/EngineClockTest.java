@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.ClockState;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.ConditionalEntry;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the state of the clock does to entries. {@code ClockSimulationTest} tests how a host arrives at that state. */
 class EngineClockTest extends EngineScenario {
-    private Outcome writeDelayed(String name, long delayMillis, long timeMillis) {
+    private CommandOutcome writeDelayed(String name, long delayMillis, long timeMillis) {
         var entry = new ConditionalEntry(entry(FOREVER, base, name, "b"), delayMillis, timeMillis, List.of(), null);
         return apply(origin().asks(n -> new ClaimRequest.WriteIf(n, 0, List.of(entry))));
     }
@@ -50,7 +50,7 @@ class EngineClockTest extends EngineScenario {
     void step_bringsOnlyTimesOfDayForward_alsoAfterAnEdit() {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.CLOCK));
         writeDelayed("delay", 2_000, 0);
-        long id = ((Outcome.Committed) writeDelayed("time", 2_000, now + 2_000)).entryIds()[0];
+        long id = ((CommandOutcome.Committed) writeDelayed("time", 2_000, now + 2_000)).entryIds()[0];
         writeDelayed("written after the step", 2_000, now + 5_000);
         apply(origin().asks(n -> new ClaimRequest.Replace(n, id, pack("edited", "b"))));
 
@@ -108,7 +108,7 @@ class EngineClockTest extends EngineScenario {
 
         setClock(3_000, 0);
 
-        assertThat(writeDelayed("time", 2_000, now + 2_000)).isInstanceOf(Outcome.Refused.class);
+        assertThat(writeDelayed("time", 2_000, now + 2_000)).isInstanceOf(CommandOutcome.Refused.class);
         assertThat(engine.clock()).isEqualTo(ClockState.INITIAL);
         assertThat(engine.nextDeadlineMillis()).isEqualTo(now + 2_000);
     }

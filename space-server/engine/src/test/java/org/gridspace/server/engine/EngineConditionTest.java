@@ -10,9 +10,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.GroupTable;
@@ -20,11 +20,11 @@ import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClaimRequest.Release.Kind;
 import org.gridspace.wire.LeaseKind;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestInfo;
 
 /** Tests markers, places in groups and refusals by example. The reference model covers conditions and groups. */
 class EngineConditionTest extends EngineScenario {
-    private static final Template ANY = new Template(0, new byte[0]);
+    private static final EncodedTemplate ANY = new EncodedTemplate(0, new byte[0]);
 
     private int marker;
 
@@ -47,23 +47,23 @@ class EngineConditionTest extends EngineScenario {
         marker = define(new EntryType(List.of(level("org.gridspace.bookkeeping.Key", "key"))));
     }
 
-    private Outcome ask(LongFunction<Operation> request) {
+    private CommandOutcome ask(LongFunction<Operation> request) {
         return apply(origin().asks(request));
     }
 
-    private ConditionalEntry once(String key, Template... unless) {
+    private ConditionalEntry once(String key, EncodedTemplate... unless) {
         var conditions = Stream.of(unless)
                 .map(each -> new ConditionalEntry.Unless(each, false))
                 .toList();
         return new ConditionalEntry(entry(FOREVER, base, key, "b"), 0, conditions, entry(1_000, marker, key));
     }
 
-    private Outcome writeIf(ConditionalEntry... entries) {
+    private CommandOutcome writeIf(ConditionalEntry... entries) {
         return ask(n -> new ClaimRequest.WriteIf(n, 0, List.of(entries)));
     }
 
-    private static List<Boolean> written(Outcome outcome) {
-        return LongStream.of(((Outcome.Committed) outcome).entryIds())
+    private static List<Boolean> written(CommandOutcome outcome) {
+        return LongStream.of(((CommandOutcome.Committed) outcome).entryIds())
                 .mapToObj(id -> id != 0)
                 .toList();
     }
@@ -93,16 +93,17 @@ class EngineConditionTest extends EngineScenario {
     @Test
     void markers_matchOnlyTemplatesThatNameTheirClass() {
         assertThat(ask(n -> new Request.Match(n, MatchKind.TAKE, 0, ANY, FOREVER, 0)))
-                .isEqualTo(new Outcome.Blocked());
+                .isEqualTo(new CommandOutcome.Blocked());
         assertThat(ask(n -> new Request.Match(n, MatchKind.TAKE, 0, ANY, FOREVER, 0)))
-                .isEqualTo(new Outcome.Blocked());
+                .isEqualTo(new CommandOutcome.Blocked());
 
         writeIf(once("a"));
 
         assertThat(completed).hasSize(1);
-        assertThat(ask(n -> new Request.Match(n, MatchKind.READ, 0, ANY, 0, 0))).isEqualTo(new Outcome.NothingFound());
+        assertThat(ask(n -> new Request.Match(n, MatchKind.READ, 0, ANY, 0, 0)))
+                .isEqualTo(new CommandOutcome.NothingFound());
         assertThat(ask(n -> new ClaimRequest.Count(n, ANY)))
-                .isEqualTo(new Outcome.Counted(new EntryCounts(0, 0, 0, 0)));
+                .isEqualTo(new CommandOutcome.Counted(new EntryCounts(0, 0, 0, 0)));
         assertThat(written(ask(n -> new ClaimRequest.Remove(n, ANY, 0)))).isEmpty();
         assertThat(written(ask(n -> new ClaimRequest.Remove(n, template(marker, "a"), 0))))
                 .hasSize(1);
@@ -119,7 +120,7 @@ class EngineConditionTest extends EngineScenario {
 
     @Test
     void conditions_thatNeedTooManyScans_areRefused() {
-        var range = new Template(
+        var range = new EncodedTemplate(
                 base, template(base, null, null).fields(), List.of(new Condition(0, Comparison.LESS, new byte[] {1})));
 
         assertThat(ask(n -> new ClaimRequest.WriteIf(n, 0, Collections.nCopies(65, once("a", range)))))
@@ -127,13 +128,13 @@ class EngineConditionTest extends EngineScenario {
                 .contains("too many templates");
     }
 
-    private Outcome claim(Template template, int groupField, long timeout) {
+    private CommandOutcome claim(EncodedTemplate template, int groupField, long timeout) {
         return ask(
                 n -> new ClaimRequest.Claim(n, template, timeout, new RetryPolicy(2, 100, 100), 9, 0, groupField, 1));
     }
 
     private List<AttemptedEntry> claimAll() {
-        return claim(template(base, null, null), 0, 0) instanceof Outcome.Attempted claimed
+        return claim(template(base, null, null), 0, 0) instanceof CommandOutcome.Attempted claimed
                 ? claimed.entries()
                 : List.of();
     }
@@ -166,8 +167,8 @@ class EngineConditionTest extends EngineScenario {
         }
         var first = new ArrayList<AttemptedEntry>();
         for (int i = 0; i < queries; i++) {
-            first.addAll(((Outcome.Attempted) claim(template(base, null, "shop " + i), 0, 0)).entries());
-            assertThat(claim(template(base, null, "shop " + i), 0, FOREVER)).isEqualTo(new Outcome.Blocked());
+            first.addAll(((CommandOutcome.Attempted) claim(template(base, null, "shop " + i), 0, 0)).entries());
+            assertThat(claim(template(base, null, "shop " + i), 0, FOREVER)).isEqualTo(new CommandOutcome.Blocked());
         }
 
         first.forEach(each -> ask(
@@ -207,7 +208,7 @@ class EngineConditionTest extends EngineScenario {
         }
         byte[] done = PackedFields.unpack(template(idle, "done").fields(), 1)[0];
         var isNotDone = List.of(new Condition(0, Comparison.NOT_EQUAL, done));
-        claim(new Template(idle, template(idle, (String) null).fields(), isNotDone), -1, FOREVER);
+        claim(new EncodedTemplate(idle, template(idle, (String) null).fields(), isNotDone), -1, FOREVER);
         ask(n -> new ClaimRequest.Throttle(n, "Sub", ClaimRequest.Throttle.Kind.LIMIT, 1, 1_000));
         write(sub, "a", "b", "c");
         write(sub, "d", "e", "f");
@@ -223,7 +224,7 @@ class EngineConditionTest extends EngineScenario {
     }
 
     private void assertRefused(int type, String text) {
-        Template template = template(type, null, null);
+        EncodedTemplate template = template(type, null, null);
         var entry = new ConditionalEntry(entry(FOREVER, type, "a", "b"), 0, List.of(), null);
         assertThat(Stream.of(
                         writeIf(entry),

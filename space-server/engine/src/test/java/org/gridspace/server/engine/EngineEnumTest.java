@@ -6,16 +6,16 @@ import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,9 +38,9 @@ class EngineEnumTest extends EngineScenario {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS));
     }
 
-    private Outcome notOpen(MatchKind kind, long timeout) {
+    private CommandOutcome notOpen(MatchKind kind, long timeout) {
         var condition = new Condition(0, Comparison.NOT_EQUAL, bytes(OPEN));
-        var template = new Template(base, pack(null, null), List.of(condition));
+        var template = new EncodedTemplate(base, pack(null, null), List.of(condition));
         return apply(origin().asks(n -> new Request.Match(n, kind, 0, template, timeout, 0)));
     }
 
@@ -80,7 +80,7 @@ class EngineEnumTest extends EngineScenario {
     void raiseLevel_heldEntryNoLongerMatches_endsTheTakeIfExists() {
         write(base, OLD_OPEN, "old");
         take(MatchKind.TAKE, begin(FOREVER), base, null, "old");
-        assertThat(notOpen(MatchKind.TAKE_IF_EXISTS, FOREVER)).isEqualTo(new Outcome.Blocked());
+        assertThat(notOpen(MatchKind.TAKE_IF_EXISTS, FOREVER)).isEqualTo(new CommandOutcome.Blocked());
         raiseLevel();
         assertThat(completed).containsExactly("4:nothing");
     }

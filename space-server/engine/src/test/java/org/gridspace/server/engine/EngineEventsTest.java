@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -111,7 +111,7 @@ class EngineEventsTest extends EngineScenario {
         assertThat(events).containsExactly(registration + ":1");
         assertThat(apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, registration))))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_LEASE));
     }
 
@@ -148,12 +148,12 @@ class EngineEventsTest extends EngineScenario {
         return told;
     }
 
-    private long register(EventKind kind, long transaction, Template... templates) {
+    private long register(EventKind kind, long transaction, EncodedTemplate... templates) {
         return id(apply(origin().asks(n -> new Request.Register(n, transaction, kind, List.of(templates), FOREVER))));
     }
 
-    private static long id(Outcome outcome) {
-        return ((Outcome.Registered) outcome).registration();
+    private static long id(CommandOutcome outcome) {
+        return ((CommandOutcome.Registered) outcome).registration();
     }
 
     private void writeUnder(long transaction, String... fields) {

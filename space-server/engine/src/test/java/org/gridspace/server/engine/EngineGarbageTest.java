@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.heap.HeapGarbageCollector;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapGcAction;
@@ -44,7 +44,7 @@ class EngineGarbageTest extends HeapScenario {
                 ByteBuffer.allocate(9).put(HeapReference.OBJECT).putLong(object).array());
     }
 
-    private SharedHeap heap() {
+    private HeapState heap() {
         return engine.state().heaps().get(HEAP);
     }
 
@@ -258,7 +258,7 @@ class EngineGarbageTest extends HeapScenario {
         news(step(session).object(X, "a", NULL).then(NOTHING));
         news(step(b).then(NOTHING));
         news(step(session).write(X, to(X)).then(NOTHING));
-        assertThat(engine.answerReadOnly(step(b).in(HEAP, 0).then(NOTHING))).isInstanceOf(Outcome.Synced.class);
+        assertThat(engine.answerReadOnly(step(b).in(HEAP, 0).then(NOTHING))).isInstanceOf(CommandOutcome.Synced.class);
 
         news(step(session).object(Y, "a", NULL).then(NOTHING));
         assertThat(engine.answerReadOnly(step(b).in(HEAP, 0).then(NOTHING))).isNull();
@@ -381,7 +381,7 @@ class EngineGarbageTest extends HeapScenario {
 
     @Test
     void collections_ofSeveralHeaps_takeTurns() {
-        List<SharedHeap> heaps = new ArrayList<>();
+        List<HeapState> heaps = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             var id = new HeapId(9, i);
             var many = step(session).in(id, LEASE);

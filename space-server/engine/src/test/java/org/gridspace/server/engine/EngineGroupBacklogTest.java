@@ -8,17 +8,17 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IndexMemory;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.TurnTable;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -36,9 +36,9 @@ class EngineGroupBacklogTest extends EngineScenario {
     private int steps;
 
     @Override
-    Outcome apply(Command command) {
+    CommandOutcome apply(Command command) {
         long before = engine.examinedEntries();
-        Outcome outcome = super.apply(command);
+        CommandOutcome outcome = super.apply(command);
         mostLookups = Math.max(mostLookups, engine.examinedEntries() - before);
         return outcome;
     }
@@ -56,12 +56,12 @@ class EngineGroupBacklogTest extends EngineScenario {
         }
     }
 
-    private Command request(Template template, long timeout) {
+    private Command request(EncodedTemplate template, long timeout) {
         return origin().asks(n -> new ClaimRequest.Claim(n, template, timeout, new RetryPolicy(1, 0, 0), 1, 0, 0, 1));
     }
 
     /** Applies a claim as a leader does. */
-    private Outcome claim(long timeout) {
+    private CommandOutcome claim(long timeout) {
         Command claim = request(template(base, null, null), timeout);
         for (Command step; (step = new SpaceUsage(engine).stepBefore(claim)) != null; steps++) {
             apply(step);
@@ -69,16 +69,18 @@ class EngineGroupBacklogTest extends EngineScenario {
         return apply(claim);
     }
 
-    private Command commit(Outcome claimed) {
-        long transaction = ((Outcome.Attempted) claimed).entries().getFirst().transaction();
+    private Command commit(CommandOutcome claimed) {
+        long transaction =
+                ((CommandOutcome.Attempted) claimed).entries().getFirst().transaction();
         return origin().asks(n -> new Request.Commit(n, transaction, List.of()));
     }
 
     private List<Long> handle(int count) {
         var ids = new ArrayList<Long>();
         for (int i = 0; i < count; i++) {
-            Outcome claimed = claim(0);
-            AttemptedEntry entry = ((Outcome.Attempted) claimed).entries().getFirst();
+            CommandOutcome claimed = claim(0);
+            AttemptedEntry entry =
+                    ((CommandOutcome.Attempted) claimed).entries().getFirst();
             ids.add(entry.entry().entryId());
             apply(commit(claimed));
         }

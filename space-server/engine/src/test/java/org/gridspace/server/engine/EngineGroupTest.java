@@ -7,18 +7,18 @@ import java.util.HexFormat;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IndexMemory;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,10 +33,10 @@ class EngineGroupTest extends EngineScenario {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONDITIONS));
     }
 
-    private List<AttemptedEntry> claim(Template template, int count) {
-        Outcome outcome = apply(
+    private List<AttemptedEntry> claim(EncodedTemplate template, int count) {
+        CommandOutcome outcome = apply(
                 origin().asks(n -> new ClaimRequest.Claim(n, template, 0, new RetryPolicy(1, 0, 0), count, 0, 0, 1)));
-        return outcome instanceof Outcome.Attempted claimed ? claimed.entries() : List.of();
+        return outcome instanceof CommandOutcome.Attempted claimed ? claimed.entries() : List.of();
     }
 
     private static List<Long> ids(List<AttemptedEntry> claims) {
@@ -54,7 +54,7 @@ class EngineGroupTest extends EngineScenario {
         apply(origin().asks(n -> new Request.Write(n, 0, entry)));
     }
 
-    private Template anyOrder() {
+    private EncodedTemplate anyOrder() {
         return template(EntryType.ANY_VERSION + order("long"), (String) null);
     }
 
@@ -95,8 +95,8 @@ class EngineGroupTest extends EngineScenario {
         int type = EntryType.ANY_VERSION + order("long");
         byte[] five = PackedFields.pack(new byte[][] {HexFormat.of().parseHex("088000000000000005")});
 
-        assertThat(claim(new Template(type, five), 1)).isEmpty();
-        assertThat(ids(claim(new Template(type + EntryType.ANY_WIDTH, five), 1)))
+        assertThat(claim(new EncodedTemplate(type, five), 1)).isEmpty();
+        assertThat(ids(claim(new EncodedTemplate(type + EntryType.ANY_WIDTH, five), 1)))
                 .containsExactly(1L);
     }
 
@@ -164,8 +164,9 @@ class EngineGroupTest extends EngineScenario {
                 .isEqualTo(ENTRIES / 100 - 1);
     }
 
-    private Template orderedBy(int field) {
-        return new Template(base, pack(null, null), List.of(new Condition(field, Comparison.ORDER, new byte[0])));
+    private EncodedTemplate orderedBy(int field) {
+        return new EncodedTemplate(
+                base, pack(null, null), List.of(new Condition(field, Comparison.ORDER, new byte[0])));
     }
 
     private String takeLowest(int field) {
@@ -194,7 +195,8 @@ class EngineGroupTest extends EngineScenario {
         limitIndexes(0);
         fill(ENTRIES);
 
-        Outcome batch = apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(orderedBy(0)), 0, ENTRIES)));
+        CommandOutcome batch =
+                apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(orderedBy(0)), 0, ENTRIES)));
 
         assertThat(texts(batch).stream()
                         .map(text -> text.substring(0, text.indexOf(',')))

@@ -7,9 +7,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.heap.HeapChange;
@@ -70,8 +70,8 @@ class EngineHeapImageTest extends HeapScenario {
         for (Command command : commands) {
             var there = new TreeMap<Long, String>();
             later.clear();
-            Outcome here = apply(command);
-            Outcome its =
+            CommandOutcome here = apply(command);
+            CommandOutcome its =
                     other.apply(command, now, (request, outcome) -> there.put(request.sequence(), Shown.of(outcome)));
             assertThat(Shown.of(its)).isEqualTo(Shown.of(here));
             var those = new TreeMap<Long, String>();

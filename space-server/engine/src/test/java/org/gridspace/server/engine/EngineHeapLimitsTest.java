@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapId;
@@ -71,7 +71,7 @@ class EngineHeapLimitsTest extends HeapScenario {
                 .write(1, reference(1, 3))
                 .change(array(3, 2, new HeapPart(0, large), new HeapPart(1, large)))
                 .then(NOTHING);
-        Outcome.Refused refusal = (Outcome.Refused) apply(more);
+        CommandOutcome.Refused refusal = (CommandOutcome.Refused) apply(more);
         assertThat(refusal.reason()).isEqualTo(Refusal.LIMIT);
         news(step(session).write(1, slot(0, "")).then(NOTHING));
         news(more);
@@ -90,7 +90,7 @@ class EngineHeapLimitsTest extends HeapScenario {
 
         news(step(session).write(1, new HeapPart(1, large)).then(NOTHING));
         assertThat(apply(step(session).write(1, new HeapPart(0, large)).then(NOTHING)))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         news(step(session).write(1, slot(1, "")).then(NOTHING));
 
         news(step(session).write(1, new HeapPart(0, large)).then(new HeapStep.End()));
@@ -193,7 +193,7 @@ class EngineHeapLimitsTest extends HeapScenario {
                 .hasSize(1)
                 .first()
                 .satisfies(part -> assertThat(part.at()).isEqualTo(2 << 20));
-        var stretch = (Outcome.HeapRead) apply(
+        var stretch = (CommandOutcome.HeapRead) apply(
                 origin().asks(n -> new HeapRequest.ReadHeap(n, new HeapReading(HEAP, 2, after.epoch(), version, 0))));
         assertThat(stretch.stretch().parts()).hasSize(1);
         assertThat(stretch.stretch().next()).isEqualTo(content.length);
@@ -224,8 +224,9 @@ class EngineHeapLimitsTest extends HeapScenario {
         int stretches = 0;
         do {
             var reading = new HeapReading(HEAP, node, version, since, next);
-            HeapStretch stretch =
-                    ((Outcome.HeapRead) apply(origin().asks(n -> new HeapRequest.ReadHeap(n, reading)))).stretch();
+            HeapStretch stretch = ((CommandOutcome.HeapRead)
+                            apply(origin().asks(n -> new HeapRequest.ReadHeap(n, reading))))
+                    .stretch();
             read = next == 0 ? new byte[stretch.length()] : read;
             for (HeapPart part : stretch.parts()) {
                 System.arraycopy(part.bytes(), 0, read, part.at(), part.bytes().length);
@@ -256,7 +257,7 @@ class EngineHeapLimitsTest extends HeapScenario {
     @Test
     void refresh_isAnsweredWithoutBeingApplied() {
         news(step(session).object(1, "a.Point", slot(0, "x")).then(NOTHING));
-        Outcome asked = engine.answerReadOnly(step(b).in(HEAP, 0).then(NOTHING));
+        CommandOutcome asked = engine.answerReadOnly(step(b).in(HEAP, 0).then(NOTHING));
         assertThat(texts(news(asked))).containsExactly("1=0:x");
         assertThat(engine.answerReadOnly(step(b).then(NOTHING)))
                 .as("it prolongs the lease")

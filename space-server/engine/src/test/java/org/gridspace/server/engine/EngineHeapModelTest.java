@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
@@ -88,7 +88,7 @@ class EngineHeapModelTest {
 
         private HeapProcess join() {
             var id = new SessionId(++sequence, 1);
-            var opened = (Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(id, 1_000_000));
+            var opened = (CommandOutcome.SessionOpened) apply(new ServiceCommand.OpenSession(id, 1_000_000));
             return new HeapProcess(opened.session());
         }
 
@@ -196,8 +196,8 @@ class EngineHeapModelTest {
             waiting.put(sequence, new Sent(process, step));
             process.sends(step);
             long number = sequence;
-            Outcome outcome = apply(request);
-            if (outcome instanceof Outcome.Refused refused) {
+            CommandOutcome outcome = apply(request);
+            if (outcome instanceof CommandOutcome.Refused refused) {
                 assertThat(refused.reason()).isEqualTo(Refusal.DEADLOCK);
                 count("DEADLOCK");
                 waiting.remove(number);
@@ -209,7 +209,7 @@ class EngineHeapModelTest {
                 truth.put(change.node(), HeapProcess.written(before, change.parts()));
             }
             note();
-            if (outcome instanceof Outcome.Synced synced) {
+            if (outcome instanceof CommandOutcome.Synced synced) {
                 answered(number, synced.news());
             }
         }
@@ -234,10 +234,10 @@ class EngineHeapModelTest {
             return new String(HeapReference.toArray(node), StandardCharsets.ISO_8859_1);
         }
 
-        private Outcome apply(Command command) {
+        private CommandOutcome apply(Command command) {
             log.add(new ScopedWorld.Applied(command, now));
             return engine.apply(command, now, (request, outcome) -> {
-                if (outcome instanceof Outcome.Synced synced && waiting.containsKey(request.sequence())) {
+                if (outcome instanceof CommandOutcome.Synced synced && waiting.containsKey(request.sequence())) {
                     count("later");
                     answered(request.sequence(), synced.news());
                 }

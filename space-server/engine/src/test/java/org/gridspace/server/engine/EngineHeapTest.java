@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
@@ -190,7 +190,7 @@ class EngineHeapTest extends HeapScenario {
         long one = entered(session, 1);
         long two = entered(b, 2);
         blocked(step(b).held(two).then(enter(1)));
-        Outcome.Refused refusal =
+        CommandOutcome.Refused refusal =
                 refused(step(session).held(one).object(9, "a.Late").then(enter(2)), Refusal.DEADLOCK);
         assertThat(refusal.detail()).contains("a.Fork", "a.Plate");
         blocked(step(session).held(one).then(new HeapStep.Enter(2, 1_000)));
@@ -234,7 +234,7 @@ class EngineHeapTest extends HeapScenario {
         for (SpaceEngine each : new SpaceEngine[] {engine, restored}) {
             assertThat(each.apply(closing, now, (request, outcome) -> {}))
                     .isInstanceOfSatisfying(
-                            Outcome.Refused.class,
+                            CommandOutcome.Refused.class,
                             refusal -> assertThat(refusal.reason()).isEqualTo(Refusal.DEADLOCK));
         }
     }
@@ -269,7 +269,7 @@ class EngineHeapTest extends HeapScenario {
         }
         assertThat(later.get(waiting))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refusal -> assertThat(refusal.reason()).isEqualTo(Refusal.UNKNOWN_HEAP));
         refused(step(b).in(HEAP, 0).then(NOTHING), Refusal.UNKNOWN_HEAP);
         assertThat(engine.state().heaps().size()).isZero();
@@ -279,13 +279,13 @@ class EngineHeapTest extends HeapScenario {
     void find_makesAHeapOnce_andItsNameGoesWithIt() {
         var one = new HeapId(1, 1);
         assertThat(apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", one, 1_000))))
-                .isEqualTo(new Outcome.HeapIs(one));
+                .isEqualTo(new CommandOutcome.HeapIs(one));
         var other = new HeapId(2, 2);
         assertThat(apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", other, 1_000))))
-                .isEqualTo(new Outcome.HeapIs(one));
+                .isEqualTo(new CommandOutcome.HeapIs(one));
         now += 1_000;
         assertThat(apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", other, 1_000))))
-                .isEqualTo(new Outcome.HeapIs(other));
+                .isEqualTo(new CommandOutcome.HeapIs(other));
         refused(origin().asks(n -> new HeapRequest.FindHeap(n, "else", other, 1_000)), Refusal.BAD_REQUEST);
         refused(origin().asks(n -> new HeapRequest.FindHeap(n, "", one, 1_000)), Refusal.BAD_REQUEST);
         refused(origin().asks(n -> new HeapRequest.FindHeap(n, "else", one, 0)), Refusal.BAD_REQUEST);
@@ -294,11 +294,11 @@ class EngineHeapTest extends HeapScenario {
     @Test
     void belowLevelTwo_nothingIsKnownOfHeaps() {
         var old = new SpaceEngine(7);
-        var opened = (Outcome.SessionOpened)
+        var opened = (CommandOutcome.SessionOpened)
                 old.apply(new ServiceCommand.OpenSession(new SessionId(1, 1), 1_000), 1, (request, outcome) -> {});
         Command step = new Command.Origin(opened.session(), 1)
                 .asks(n -> new HeapRequest.Sync(n, Asked.stepOf(step(session).then(NOTHING))));
-        assertThat(old.apply(step, 1, (request, outcome) -> {})).isInstanceOf(Outcome.Refused.class);
+        assertThat(old.apply(step, 1, (request, outcome) -> {})).isInstanceOf(CommandOutcome.Refused.class);
     }
 
     @Test
@@ -308,7 +308,7 @@ class EngineHeapTest extends HeapScenario {
         news(step(session).object(1, "a.Point", slot(0, "x")).then(new HeapStep.End()));
         assertThat(later.get(waiting))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_HEAP));
         assertThat(news(step(b).then(NOTHING)).nodes()).isEmpty();
         assertThat(entered(c, 1)).isPositive();

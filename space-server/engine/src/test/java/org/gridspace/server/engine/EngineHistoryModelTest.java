@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Story;
 import org.gridspace.insight.Story.Kind;
@@ -86,7 +86,7 @@ class EngineHistoryModelTest {
         byte[][] values = reference.history.items.get(id).values;
         assertThat(story.cells()).as(what).hasSize(values.length);
         for (int i = 0; i < values.length; i++) {
-            Cell cell = story.cells().get(i);
+            FieldPreview cell = story.cells().get(i);
             assertThat(cell.shown())
                     .as(what)
                     .isEqualTo(values[i] == null ? null : Arrays.copyOf(values[i], Math.min(256, values[i].length)));

@@ -9,14 +9,14 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Story;
 import org.gridspace.insight.Story.Kind;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.InspectionTask;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.session.LockTokenEntries;
 import org.gridspace.server.engine.work.HistoryRing;
@@ -38,8 +38,8 @@ class EngineHistoryTest extends EngineScenario {
         engine.keepHistory(() -> limit, number -> "program" + number);
     }
 
-    private Outcome ask(LongFunction<Operation> request) {
-        Outcome outcome = apply(origin().asks(request));
+    private CommandOutcome ask(LongFunction<Operation> request) {
+        CommandOutcome outcome = apply(origin().asks(request));
         acknowledge();
         return outcome;
     }
@@ -56,8 +56,8 @@ class EngineHistoryTest extends EngineScenario {
 
     private void release(ClaimRequest.Release.Kind kind, String reason) {
         var retry = new RetryPolicy(10_000, 0, 0);
-        var claimed =
-                (Outcome.Attempted) ask(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0));
+        var claimed = (CommandOutcome.Attempted)
+                ask(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0));
         ask(n -> new ClaimRequest.Release(n, claimed.entries().get(0).transaction(), kind, 0, reason));
     }
 
@@ -200,7 +200,7 @@ class EngineHistoryTest extends EngineScenario {
             Arrays.setAll(values, i -> chosen[i] < 0 ? null : String.valueOf(i).repeat(chosen[i]));
             pass(sub, values);
 
-            List<Cell> cells = Histories.finish(Histories.start(engine, Filter.ALL, Long.MAX_VALUE, true))
+            List<FieldPreview> cells = Histories.finish(Histories.start(engine, Filter.ALL, Long.MAX_VALUE, true))
                     .stories()
                     .get(0)
                     .cells();

@@ -7,8 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.FieldHashIndex;
@@ -18,11 +18,11 @@ import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.Registration;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
@@ -110,7 +110,7 @@ class EngineHostileTest extends EngineScenario {
         var looked = new ArrayList<Long>();
         CompiledTemplate pattern = CompiledTemplate.of(
                 engine.state().types().node(base),
-                new Template(base, entry(1, base, "k", null).fields()),
+                new EncodedTemplate(base, entry(1, base, "k", null).fields()),
                 engine.state().store().hash());
         engine.state().store().visible().first(pattern, looked::add);
         assertThat(looked).hasSize(1);
@@ -147,7 +147,7 @@ class EngineHostileTest extends EngineScenario {
         var condition = new Condition(1, Comparison.GREATER, bytes("value 050000"));
         CompiledTemplate pattern = CompiledTemplate.of(
                 engine.state().types().node(base),
-                new Template(base, pack("k1", null), List.of(condition)),
+                new EncodedTemplate(base, pack("k1", null), List.of(condition)),
                 engine.state().store().hash());
         var looked = new ArrayList<Long>();
         assertThat(engine.state().store().visible().first(pattern, looked::add)).isEqualTo(looked.get(0));
@@ -160,15 +160,15 @@ class EngineHostileTest extends EngineScenario {
     @Test
     void templates_ofTooManyShapes_areRefused() {
         int wide = wideType();
-        var templates = new ArrayList<Template>();
+        var templates = new ArrayList<EncodedTemplate>();
         for (int i = 0; i <= ALL; i++) {
-            templates.add(new Template(wide, pack(template(i, i))));
+            templates.add(new EncodedTemplate(wide, pack(template(i, i))));
         }
         assertThat(apply(origin().asks(n -> new Request.TakeBatch(n, 0, templates, 0, 1))))
-                .isInstanceOf(Outcome.FoundBatch.class);
+                .isInstanceOf(CommandOutcome.FoundBatch.class);
         templates.add(template(base, "x", null));
         assertThat(apply(origin().asks(n -> new Request.TakeBatch(n, 0, templates, 0, 1))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
     }
 
     @Test
@@ -224,7 +224,7 @@ class EngineHostileTest extends EngineScenario {
         apply(new IdempotentCommand.Acknowledge(session, 500, new long[0]));
         assertThat(apply(match(MatchKind.READ, 0, 0, 0, base, null, null)))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.STALE_SEQUENCE));
         sequence = 500;
         write(base, "x", "2");
@@ -236,10 +236,10 @@ class EngineHostileTest extends EngineScenario {
         byte[] most = wellFormed(PackedFields.MAX_BYTES);
         byte[] tooMuch = wellFormed(PackedFields.MAX_BYTES + 1);
         assertThat(apply(origin().asks(n -> new Request.Write(n, 0, new NewEntry(base, most, FOREVER)))))
-                .isInstanceOf(Outcome.Written.class);
+                .isInstanceOf(CommandOutcome.Written.class);
         assertThat(apply(origin().asks(n -> new Request.Write(n, 0, new NewEntry(base, tooMuch, FOREVER)))))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.BAD_REQUEST));
     }
 

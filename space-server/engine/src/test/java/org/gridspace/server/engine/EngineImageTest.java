@@ -16,10 +16,10 @@ import java.util.Random;
 import java.util.function.Function;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -77,14 +77,15 @@ class EngineImageTest {
     @Test
     void entries_ofParties_areCountedToThemAfterAnImageToo() throws Exception {
         SpaceEngine engine = RichState.engine(7);
-        Function<Command, Outcome> apply =
+        Function<Command, CommandOutcome> apply =
                 command -> engine.apply(command, engine.nowMillis(), (request, outcome) -> {});
         apply.apply(new ServiceCommand.RaiseLevel(3));
-        int type = ((Outcome.TypeDefined) apply.apply(new IdempotentCommand.DefineType(ScopeScenario.TASK))).typeId();
+        int type = ((CommandOutcome.TypeDefined) apply.apply(new IdempotentCommand.DefineType(ScopeScenario.TASK)))
+                .typeId();
         long[] parties = {SessionId.party(1L << 60), SessionId.party(-1)};
         for (int i = 0; i < 5; i++) {
             var open = new ServiceCommand.OpenSession(new SessionId(parties[i / 2 % 2], i), 60_000);
-            long session = ((Outcome.SessionOpened) apply.apply(open)).session();
+            long session = ((CommandOutcome.SessionOpened) apply.apply(open)).session();
             apply.apply(new Command.OfSession(
                     session, new Request.Write(1, 0, EngineScenario.entry(1_000 + i, type, "of", "party"))));
         }

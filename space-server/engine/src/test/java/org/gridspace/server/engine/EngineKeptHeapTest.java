@@ -7,9 +7,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -42,10 +42,10 @@ class EngineKeptHeapTest extends HeapScenario {
     @Test
     void keep_thenUseSnapshotRestoreAndAYear_hasOnlyThatHeap() throws IOException {
         HeapId kept = named(1);
-        assertThat(apply(renew(named(2), LEASE))).isEqualTo(new Outcome.Granted(now + LEASE));
+        assertThat(apply(renew(named(2), LEASE))).isEqualTo(new CommandOutcome.Granted(now + LEASE));
         apply(renew(kept, KEEP));
         news(step(session).in(kept, LEASE).object(1, "a.Point", slot(0, "x")).then(NOTHING));
-        assertThat(apply(renew(kept, LEASE))).isEqualTo(new Outcome.Granted(SpaceTime.NEVER));
+        assertThat(apply(renew(kept, LEASE))).isEqualTo(new CommandOutcome.Granted(SpaceTime.NEVER));
         var image = new ByteArrayOutputStream();
         engine.image().writeTo(image);
 
@@ -69,7 +69,7 @@ class EngineKeptHeapTest extends HeapScenario {
 
         apply(renew(id, REMOVE));
 
-        assertThat(later.get(waiting)).isInstanceOf(Outcome.Refused.class);
+        assertThat(later.get(waiting)).isInstanceOf(CommandOutcome.Refused.class);
         assertThat(engine.state().heaps().named("name 1")).isNull();
         refused(renew(id, KEEP), Refusal.UNKNOWN_HEAP);
     }
@@ -88,9 +88,9 @@ class EngineKeptHeapTest extends HeapScenario {
         HeapId next = named(5_001);
 
         refused(renew(next, KEEP), Refusal.LIMIT);
-        assertThat(apply(renew(named(1), KEEP))).isEqualTo(new Outcome.Granted(SpaceTime.NEVER));
+        assertThat(apply(renew(named(1), KEEP))).isEqualTo(new CommandOutcome.Granted(SpaceTime.NEVER));
         apply(renew(named(1), REMOVE));
-        assertThat(apply(renew(next, KEEP))).isEqualTo(new Outcome.Granted(SpaceTime.NEVER));
+        assertThat(apply(renew(next, KEEP))).isEqualTo(new CommandOutcome.Granted(SpaceTime.NEVER));
     }
 
     private HeapId filled(String name, int number) {

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Random;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.server.engine.entries.EntryTable;
@@ -150,7 +150,7 @@ class EngineLargeValuesModelTest {
             var said = new ArrayList<Object>();
             said.add(engine.apply(command, moment, new Completions() {
                 @Override
-                public void completed(Command.Origin request, Outcome outcome) {
+                public void completed(Command.Origin request, CommandOutcome outcome) {
                     said.add(outcome);
                 }
 
@@ -167,15 +167,15 @@ class EngineLargeValuesModelTest {
                 return Show.of(List.of(event))
                         + text(event.entry() == null ? List.of() : List.of(event.entry()), values);
             }
-            var outcome = (Outcome) said;
+            var outcome = (CommandOutcome) said;
             List<FoundEntry> entries = List.of();
-            if (outcome instanceof Outcome.Found found) {
+            if (outcome instanceof CommandOutcome.Found found) {
                 entries = List.of(found.entry());
-            } else if (outcome instanceof Outcome.FoundBatch found) {
+            } else if (outcome instanceof CommandOutcome.FoundBatch found) {
                 entries = found.entries();
-            } else if (outcome instanceof Outcome.ContentsPage page) {
+            } else if (outcome instanceof CommandOutcome.ContentsPage page) {
                 entries = page.entries();
-            } else if (outcome instanceof Outcome.Attempted attempted) {
+            } else if (outcome instanceof CommandOutcome.Attempted attempted) {
                 entries =
                         attempted.entries().stream().map(AttemptedEntry::entry).toList();
             }

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.InspectionTask;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
@@ -61,7 +61,7 @@ class EngineLargeValuesTest extends EngineScenario {
         write(500, base, "3", LARGE);
 
         assertThat(take(base, null, "small")).isEqualTo("nothing");
-        var claimed = (Outcome.Attempted) apply(origin().asks(
+        var claimed = (CommandOutcome.Attempted) apply(origin().asks(
                         n -> new ClaimRequest.Claim(n, template(base, "2", null), 0, new RetryPolicy(1, 0, 0), 1, 0)));
         FoundEntry entry = claimed.entries().get(0).entry();
         apply(origin().asks(n -> new Request.Commit(n, claimed.entries().get(0).transaction(), List.of())));
@@ -126,7 +126,7 @@ class EngineLargeValuesTest extends EngineScenario {
         write(base, "1", LARGE);
         write(base, "2", "tu" + LARGE);
 
-        List<Cell> listed =
+        List<FieldPreview> listed =
                 ask(new Question.Browse(Filter.ALL, 0, false, 10)).rows().get(0).cells();
         assertThat(listed.get(1).isLarge()).isTrue();
         assertThat(listed.get(1).isWhole()).isFalse();

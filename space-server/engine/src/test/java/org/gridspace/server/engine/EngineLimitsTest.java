@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.EventKind;
@@ -106,7 +106,7 @@ class EngineLimitsTest extends EngineScenario {
         blocked(MatchKind.TAKE, 0, 0, base, "y", null);
         assertLimit(apply(origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "9")))));
         assertLimit(apply(match(MatchKind.TAKE, 0, 0, 0, base, "x", null)));
-        assertThat(apply(origin().asks(n -> new Request.Withdraw(n, RECEIPTS)))).isEqualTo(new Outcome.Done());
+        assertThat(apply(origin().asks(n -> new Request.Withdraw(n, RECEIPTS)))).isEqualTo(new CommandOutcome.Done());
         assertLimit(apply(match(MatchKind.TAKE, 0, 0, 0, base, "x", null))); // this outcome is stored too
         acknowledgeAll();
         assertThat(take(base, "x", null)).isEqualTo("x,0");
@@ -128,7 +128,7 @@ class EngineLimitsTest extends EngineScenario {
     @Test
     void outcome_thatIsKept_isRepeatedEvenAtTheLimit() {
         Command first = origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "x", "1")));
-        Outcome written = apply(first);
+        CommandOutcome written = apply(first);
         for (int i = 1; i < RECEIPTS; i++) {
             write(base, "x", "1");
         }
@@ -139,12 +139,12 @@ class EngineLimitsTest extends EngineScenario {
     @Test
     void registrations_beyondTheLimit_areRefusedUntilOneEnds() {
         for (int i = 0; i < REGISTRATIONS; i++) {
-            assertThat(apply(registration())).isInstanceOf(Outcome.Registered.class);
+            assertThat(apply(registration())).isInstanceOf(CommandOutcome.Registered.class);
         }
         assertLimit(apply(registration()));
         apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.REGISTRATION, 1)));
         acknowledgeAll();
-        assertThat(apply(registration())).isInstanceOf(Outcome.Registered.class);
+        assertThat(apply(registration())).isInstanceOf(CommandOutcome.Registered.class);
     }
 
     @Test
@@ -153,13 +153,13 @@ class EngineLimitsTest extends EngineScenario {
                         n -> new Request.WriteBatch(n, 0, Collections.nCopies(BATCH, entry(FOREVER, base, "x", "1")))));
         acknowledgeAll();
         for (int i = 0; i < MATCH_SETS; i++) {
-            assertThat(apply(matchSet())).isInstanceOf(Outcome.ContentsPage.class);
+            assertThat(apply(matchSet())).isInstanceOf(CommandOutcome.ContentsPage.class);
             acknowledgeAll();
         }
         assertLimit(apply(matchSet()));
         apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.CONTENTS, 1)));
         acknowledgeAll();
-        assertThat(apply(matchSet())).isInstanceOf(Outcome.ContentsPage.class);
+        assertThat(apply(matchSet())).isInstanceOf(CommandOutcome.ContentsPage.class);
     }
 
     @Test
@@ -189,7 +189,7 @@ class EngineLimitsTest extends EngineScenario {
     void batch_beyondTheLimit_staysForTheNext() {
         assertThat(apply(origin().asks(n ->
                         new Request.WriteBatch(n, 0, Collections.nCopies(BATCH + 1, entry(FOREVER, base, "x", "1"))))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         apply(origin().asks(
                         n -> new Request.WriteBatch(n, 0, Collections.nCopies(BATCH, entry(FOREVER, base, "x", "1")))));
         acknowledgeAll();
@@ -217,10 +217,10 @@ class EngineLimitsTest extends EngineScenario {
         apply(new IdempotentCommand.Acknowledge(session, sequence, new long[0]));
     }
 
-    private static void assertLimit(Outcome outcome) {
+    private static void assertLimit(CommandOutcome outcome) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.LIMIT));
     }
 }

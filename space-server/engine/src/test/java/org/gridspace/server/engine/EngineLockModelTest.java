@@ -16,9 +16,9 @@ import org.gridspace.server.engine.ReferenceLocks.Lock;
 import org.gridspace.server.engine.ReferenceLocks.Party;
 import org.gridspace.server.engine.ReferenceLocks.Waiter;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
@@ -59,10 +59,10 @@ class EngineLockModelTest {
         private final Random random;
         private SpaceEngine engine = new SpaceEngine(3);
         private final ReferenceLocks reference = new ReferenceLocks();
-        private final Map<Command.Origin, Outcome> completed = new HashMap<>();
+        private final Map<Command.Origin, CommandOutcome> completed = new HashMap<>();
         private final List<Request.Guard> granted = new ArrayList<>();
         private final Map<Command.Origin, String> asked = new HashMap<>();
-        private final Map<Command.OfSession, Outcome> acquired = new HashMap<>();
+        private final Map<Command.OfSession, CommandOutcome> acquired = new HashMap<>();
         private final Set<String> written = new HashSet<>();
         private final Map<Long, List<String>> underTransaction = new HashMap<>();
         private final ArrayDeque<String> last = new ArrayDeque<>();
@@ -76,7 +76,8 @@ class EngineLockModelTest {
         Run(long seed) {
             this.seed = seed;
             this.random = new Random(seed);
-            type = ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(EngineScenario.SUB), 0)).typeId();
+            type = ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(EngineScenario.SUB), 0))
+                    .typeId();
         }
 
         void step() {
@@ -107,23 +108,23 @@ class EngineLockModelTest {
                 default ->
                     reference.parties.keySet().stream().toList().forEach(session -> {
                         if (random.nextInt(4) > 0) {
-                            Outcome outcome = apply(new IdempotentCommand.RenewSession(session), session);
+                            CommandOutcome outcome = apply(new IdempotentCommand.RenewSession(session), session);
                             settled(outcome, done(session));
                         }
                     });
             }
         }
 
-        private Outcome done(long session) {
-            return reference.parties.containsKey(session) ? new Outcome.Done() : null;
+        private CommandOutcome done(long session) {
+            return reference.parties.containsKey(session) ? new CommandOutcome.Done() : null;
         }
 
         /** Applies a command to the engine and advances the reference model's clock. */
-        private Outcome apply(Command command, long session) {
+        private CommandOutcome apply(Command command, long session) {
             completed.clear();
             reference.ended.clear();
             log.add(new ScopedWorld.Applied(command, now));
-            Outcome outcome = engine.apply(command, now, completed::put);
+            CommandOutcome outcome = engine.apply(command, now, completed::put);
             last.add("@" + now + " " + command + " → " + outcome + " " + completed);
             while (last.size() > 25) {
                 last.remove();
@@ -141,7 +142,7 @@ class EngineLockModelTest {
          * Checks the outcome of a command and of the waits that it completed. {@code expected} is null if the session
          * has ended.
          */
-        private void settled(Outcome outcome, Outcome expected) {
+        private void settled(CommandOutcome outcome, CommandOutcome expected) {
             reference.settle();
             if (expected == null) {
                 refused(outcome, Refusal.SESSION_ENDED);
@@ -151,9 +152,9 @@ class EngineLockModelTest {
             settled();
         }
 
-        private void refused(Outcome outcome, Refusal reason) {
+        private void refused(CommandOutcome outcome, Refusal reason) {
             check(
-                    outcome instanceof Outcome.Refused refused && refused.reason() == reason,
+                    outcome instanceof CommandOutcome.Refused refused && refused.reason() == reason,
                     "%s, not %s",
                     outcome,
                     reason);
@@ -164,15 +165,16 @@ class EngineLockModelTest {
             var news = new ArrayList<Long>();
             completed.forEach((origin, outcome) -> {
                 long expected = reference.ended.get(origin);
-                if (outcome instanceof Outcome.LockGranted grant) {
+                if (outcome instanceof CommandOutcome.LockGranted grant) {
                     long kind = grant.signalled() ? ReferenceLocks.SIGNALLED : ReferenceLocks.GRANTED;
                     check(expected == kind, "%s granted, not %d", origin, expected);
                     grantedLater(origin, grant.token(), news);
                 } else {
                     check(
-                            expected == ReferenceLocks.NOTHING && outcome instanceof Outcome.NothingFound
-                                    || expected == ReferenceLocks.WITHDRAWN && outcome instanceof Outcome.Withdrawn
-                                    || expected == ReferenceLocks.OVER && outcome instanceof Outcome.Refused,
+                            expected == ReferenceLocks.NOTHING && outcome instanceof CommandOutcome.NothingFound
+                                    || expected == ReferenceLocks.WITHDRAWN
+                                            && outcome instanceof CommandOutcome.Withdrawn
+                                    || expected == ReferenceLocks.OVER && outcome instanceof CommandOutcome.Refused,
                             "%s: %s, not %d",
                             origin,
                             outcome,
@@ -213,8 +215,8 @@ class EngineLockModelTest {
         private void open() {
             long id = ++nextId;
             long lease = 500 + random.nextInt(3_000);
-            Outcome outcome = apply(new ServiceCommand.OpenSession(new SessionId(id, id), lease), 0);
-            var party = new Party(((Outcome.SessionOpened) outcome).session(), lease);
+            CommandOutcome outcome = apply(new ServiceCommand.OpenSession(new SessionId(id, id), lease), 0);
+            var party = new Party(((CommandOutcome.SessionOpened) outcome).session(), lease);
             party.expiresAt = now + lease;
             reference.parties.put(party.number, party);
             settled();
@@ -235,7 +237,7 @@ class EngineLockModelTest {
             long timeout = random.nextInt(3) == 0 ? 0 : random.nextBoolean() ? Long.MAX_VALUE : 1 + random.nextInt(800);
             var command = origin(session).asks(n -> new Request.AcquireLock(n, name, timeout));
             asked.put(command.origin(), name);
-            Outcome outcome = apply(command, session);
+            CommandOutcome outcome = apply(command, session);
             acquired.put(command, outcome);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
@@ -244,16 +246,16 @@ class EngineLockModelTest {
             Lock lock = reference.lock(name);
             if (lock.holder == 0) {
                 lock.holder = session;
-                check(outcome instanceof Outcome.LockGranted, "%s, though it is free", outcome);
+                check(outcome instanceof CommandOutcome.LockGranted, "%s, though it is free", outcome);
                 settled();
-                grantedLater(command.origin(), ((Outcome.LockGranted) outcome).token(), new ArrayList<>());
+                grantedLater(command.origin(), ((CommandOutcome.LockGranted) outcome).token(), new ArrayList<>());
                 highest = lock.token;
             } else if (timeout == 0) {
-                settled(outcome, new Outcome.NothingFound());
+                settled(outcome, new CommandOutcome.NothingFound());
             } else {
                 long deadline = timeout == Long.MAX_VALUE ? timeout : now + timeout;
                 reference.wait(lock, waiter(reference.parties.get(session), command.origin(), null, deadline));
-                settled(outcome, new Outcome.Blocked());
+                settled(outcome, new CommandOutcome.Blocked());
             }
         }
 
@@ -279,7 +281,7 @@ class EngineLockModelTest {
         private void release() {
             Request.Guard guard = guard();
             long session = holderOrAnybody(guard);
-            Outcome outcome =
+            CommandOutcome outcome =
                     apply(origin(session).asks(n -> new Request.ReleaseLock(n, guard.lock(), guard.token())), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
@@ -288,7 +290,7 @@ class EngineLockModelTest {
                 settled();
             } else {
                 reference.release(reference.lock(guard.lock()));
-                settled(outcome, new Outcome.Done());
+                settled(outcome, new CommandOutcome.Done());
             }
         }
 
@@ -299,7 +301,7 @@ class EngineLockModelTest {
             String condition = pick(CONDITIONS);
             Command.Origin origin = origin(session);
             asked.put(origin, guard.lock());
-            Outcome outcome = apply(
+            CommandOutcome outcome = apply(
                     origin.asks(n -> new Request.AwaitSignal(n, guard.lock(), guard.token(), condition, timeout)),
                     session);
             if (!reference.parties.containsKey(session)) {
@@ -312,7 +314,7 @@ class EngineLockModelTest {
                 long deadline = timeout == Long.MAX_VALUE ? timeout : now + timeout;
                 reference.wait(lock, waiter(reference.parties.get(session), origin, condition, deadline));
                 reference.release(lock);
-                settled(outcome, new Outcome.Blocked());
+                settled(outcome, new CommandOutcome.Blocked());
             }
         }
 
@@ -321,7 +323,7 @@ class EngineLockModelTest {
             long session = holderOrAnybody(guard);
             boolean all = random.nextBoolean();
             String condition = pick(CONDITIONS);
-            Outcome outcome = apply(
+            CommandOutcome outcome = apply(
                     origin(session).asks(n -> new Request.Signal(n, guard.lock(), guard.token(), condition, all)),
                     session);
             if (!reference.parties.containsKey(session)) {
@@ -335,7 +337,7 @@ class EngineLockModelTest {
                 while (more) {
                     more = reference.signal(lock, condition) && all;
                 }
-                settled(outcome, new Outcome.Done());
+                settled(outcome, new CommandOutcome.Done());
             }
         }
 
@@ -346,7 +348,7 @@ class EngineLockModelTest {
             }
             Waiter waiter = lock.waiters.get(random.nextInt(lock.waiters.size()));
             long session = waiter.origin.session();
-            Outcome outcome =
+            CommandOutcome outcome =
                     apply(origin(session).asks(n -> new Request.Withdraw(n, waiter.origin.sequence())), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
@@ -358,7 +360,7 @@ class EngineLockModelTest {
             } else if (lock.waiters.contains(waiter) && !waiter.inLine) {
                 reference.toLine(lock, waiter, false);
             }
-            settled(outcome, new Outcome.Done());
+            settled(outcome, new CommandOutcome.Done());
         }
 
         private static Waiter waiter(Party party, Command.Origin origin, String condition, long deadline) {
@@ -380,14 +382,14 @@ class EngineLockModelTest {
         }
 
         private void repeat(Party party, Waiter waiter) {
-            Outcome outcome = apply(
+            CommandOutcome outcome = apply(
                     waiter.origin.asks(n -> new Request.AcquireLock(n, asked.get(waiter.origin), Long.MAX_VALUE)),
                     party.number);
             if (!reference.parties.containsKey(party.number)) {
                 settled(outcome, null);
             } else if (isWaiting(waiter)) {
                 waiter.attachment = party.attached ? party.attachment : waiter.attachment;
-                settled(outcome, new Outcome.Blocked());
+                settled(outcome, new CommandOutcome.Blocked());
             } else {
                 settled(); // the wait had just ended
             }
@@ -401,7 +403,7 @@ class EngineLockModelTest {
             Party party = party();
             SessionId id = engine.state().sessions().get(party.number).id();
             boolean attach = !party.attached || random.nextInt(4) == 0;
-            Outcome outcome = attach
+            CommandOutcome outcome = attach
                     ? apply(new ServiceCommand.AttachSession(id, 0), party.number)
                     : apply(new IdempotentCommand.DetachSession(party.number, party.attachment), 0);
             if (!reference.parties.containsKey(party.number)) {
@@ -413,8 +415,8 @@ class EngineLockModelTest {
             settled(
                     outcome,
                     attach
-                            ? new Outcome.SessionOpened(party.number, party.attachment, party.lease)
-                            : new Outcome.Done());
+                            ? new CommandOutcome.SessionOpened(party.number, party.attachment, party.lease)
+                            : new CommandOutcome.Done());
         }
 
         private void write() {
@@ -423,7 +425,7 @@ class EngineLockModelTest {
             String value = "v" + ++nextValue;
             var write = origin(session)
                     .asks(n -> new Request.Write(n, 0, EngineScenario.entry(Long.MAX_VALUE, type, value, "", "")));
-            Outcome outcome = apply(Asked.guarded(List.of(guard), write), session);
+            CommandOutcome outcome = apply(Asked.guarded(List.of(guard), write), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
                 return;
@@ -431,7 +433,7 @@ class EngineLockModelTest {
             if (holderOf(guard) == 0) {
                 refused(outcome, Refusal.LOCK_LOST);
             } else {
-                check(outcome instanceof Outcome.Written, "%s", outcome);
+                check(outcome instanceof CommandOutcome.Written, "%s", outcome);
                 written.add(value);
             }
             settled();
@@ -440,25 +442,25 @@ class EngineLockModelTest {
         private void writeUnderTransaction() {
             Request.Guard guard = guard();
             long session = party().number;
-            Outcome begun = apply(origin(session).asks(n -> new Request.Begin(n, 0, Long.MAX_VALUE)), session);
+            CommandOutcome begun = apply(origin(session).asks(n -> new Request.Begin(n, 0, Long.MAX_VALUE)), session);
             if (!reference.parties.containsKey(session)) {
                 settled(begun, null);
                 return;
             }
             settled();
-            long transaction = ((Outcome.Begun) begun).transaction();
+            long transaction = ((CommandOutcome.Begun) begun).transaction();
             reference.transactions.put(transaction, new HashSet<>());
             reference.ownerOf.put(transaction, session);
             String value = "v" + ++nextValue;
             var write = origin(session)
                     .asks(n -> new Request.Write(
                             n, transaction, EngineScenario.entry(Long.MAX_VALUE, type, value, "", "")));
-            Outcome outcome = apply(Asked.guarded(List.of(guard), write), session);
+            CommandOutcome outcome = apply(Asked.guarded(List.of(guard), write), session);
             underTransaction.put(transaction, new ArrayList<>());
             if (holderOf(guard) == 0) {
                 refused(outcome, Refusal.LOCK_LOST);
             } else {
-                check(outcome instanceof Outcome.Written, "%s", outcome);
+                check(outcome instanceof CommandOutcome.Written, "%s", outcome);
                 reference.guard(transaction, guard.token());
                 underTransaction.get(transaction).add(value);
             }
@@ -472,7 +474,8 @@ class EngineLockModelTest {
             long transaction = pick(List.copyOf(underTransaction.keySet()));
             long session = reference.ownerOf.get(transaction);
             List<String> values = underTransaction.remove(transaction);
-            Outcome outcome = apply(origin(session).asks(n -> new Request.Commit(n, transaction, List.of())), session);
+            CommandOutcome outcome =
+                    apply(origin(session).asks(n -> new Request.Commit(n, transaction, List.of())), session);
             if (!reference.parties.containsKey(session)) {
                 settled(outcome, null);
                 return;
@@ -480,7 +483,7 @@ class EngineLockModelTest {
             if (reference.transactions.remove(transaction) == null) {
                 refused(outcome, Refusal.UNKNOWN_TRANSACTION);
             } else {
-                check(outcome instanceof Outcome.Committed, "%s", outcome);
+                check(outcome instanceof CommandOutcome.Committed, "%s", outcome);
                 written.addAll(values);
             }
             settled();
@@ -488,25 +491,25 @@ class EngineLockModelTest {
 
         private void close() {
             Party party = party();
-            Outcome outcome = apply(new IdempotentCommand.CloseSession(party.number), 0);
+            CommandOutcome outcome = apply(new IdempotentCommand.CloseSession(party.number), 0);
             if (!reference.parties.containsKey(party.number)) {
                 settled(outcome, null);
                 return;
             }
             reference.end(party.number);
-            settled(outcome, new Outcome.Done());
+            settled(outcome, new CommandOutcome.Done());
         }
 
         /** Checks that a repeated request returns the same token as before. */
         private void again() {
             acquired.entrySet().stream()
-                    .filter(entry -> entry.getValue() instanceof Outcome.LockGranted
+                    .filter(entry -> entry.getValue() instanceof CommandOutcome.LockGranted
                             && reference.parties.containsKey(
                                     entry.getKey().origin().session()))
                     .findAny()
                     .ifPresent(entry -> {
                         long session = entry.getKey().origin().session();
-                        Outcome outcome = apply(entry.getKey(), session);
+                        CommandOutcome outcome = apply(entry.getKey(), session);
                         settled(outcome, reference.parties.containsKey(session) ? entry.getValue() : null);
                     });
         }
@@ -516,10 +519,10 @@ class EngineLockModelTest {
          */
         void finish() {
             for (long session : List.copyOf(reference.parties.keySet())) {
-                Outcome outcome = apply(new IdempotentCommand.CloseSession(session), 0);
+                CommandOutcome outcome = apply(new IdempotentCommand.CloseSession(session), 0);
                 if (reference.parties.containsKey(session)) {
                     reference.end(session);
-                    settled(outcome, new Outcome.Done());
+                    settled(outcome, new CommandOutcome.Done());
                 } else {
                     settled(outcome, null);
                 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
@@ -36,8 +36,8 @@ class EngineLockTest extends EngineScenario {
     @Test
     void acquire_free_isGrantedAndShown() {
         long token = granted(acquire(session, FOREVER));
-        Outcome found = apply(match(MatchKind.READ, 0, 0, 0, define(LockTokenEntries.TYPE), null, null));
-        assertThat(((Outcome.Found) found).fields()).isEqualTo(LockTokenEntries.fields(SCENE, token));
+        CommandOutcome found = apply(match(MatchKind.READ, 0, 0, 0, define(LockTokenEntries.TYPE), null, null));
+        assertThat(((CommandOutcome.Found) found).fields()).isEqualTo(LockTokenEntries.fields(SCENE, token));
     }
 
     @Test
@@ -45,7 +45,7 @@ class EngineLockTest extends EngineScenario {
         granted(acquire(session, FOREVER));
         int type = define(LockTokenEntries.TYPE);
         assertThat(take(type, null, null)).isEqualTo("nothing");
-        var entry = (Outcome.Found) apply(match(MatchKind.READ, 0, 0, 0, type, null, null));
+        var entry = (CommandOutcome.Found) apply(match(MatchKind.READ, 0, 0, 0, type, null, null));
         refused(
                 origin().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, entry.entryId())),
                 Refusal.UNKNOWN_LEASE);
@@ -87,8 +87,8 @@ class EngineLockTest extends EngineScenario {
         long token = granted(apply(request));
         assertThat(granted(apply(request))).isEqualTo(token);
         Command release = release(session, token);
-        assertThat(apply(release)).isEqualTo(new Outcome.Done());
-        assertThat(apply(release)).isEqualTo(new Outcome.Done());
+        assertThat(apply(release)).isEqualTo(new CommandOutcome.Done());
+        assertThat(apply(release)).isEqualTo(new CommandOutcome.Done());
         assertThat(granted(apply(request))).isEqualTo(token);
         assertThat(engine.state().locks().common().all()).isEmpty();
     }
@@ -96,8 +96,8 @@ class EngineLockTest extends EngineScenario {
     @Test
     void acquire_held_waitsInLine_timesOut_orIsWithdrawn() {
         long token = granted(acquire(session, FOREVER));
-        assertThat(acquire(b, 0)).isEqualTo(new Outcome.NothingFound());
-        assertThat(acquire(b, 100)).isEqualTo(new Outcome.Blocked());
+        assertThat(acquire(b, 0)).isEqualTo(new CommandOutcome.NothingFound());
+        assertThat(acquire(b, 100)).isEqualTo(new CommandOutcome.Blocked());
         long timed = sequence;
         acquire(b, FOREVER);
         long withdrawn = sequence;
@@ -106,7 +106,7 @@ class EngineLockTest extends EngineScenario {
         apply(new Command.Origin(b, ++sequence).asks(n -> new Request.Withdraw(n, withdrawn)));
         now += 100;
         apply(new ServiceCommand.Tick());
-        assertThat(completed).containsExactly(withdrawn + ":" + new Outcome.Withdrawn(), timed + ":nothing");
+        assertThat(completed).containsExactly(withdrawn + ":" + new CommandOutcome.Withdrawn(), timed + ":nothing");
         apply(release(session, token));
         assertThat(completed).last().asString().startsWith(last + ":LockGranted");
     }
@@ -157,20 +157,20 @@ class EngineLockTest extends EngineScenario {
         refused(release(b, token), Refusal.LOCK_LOST);
         refused(release(session, token + 1), Refusal.LOCK_LOST);
         refused(origin().asks(n -> new Request.ReleaseLock(n, "other", token)), Refusal.LOCK_LOST);
-        assertThat(apply(release(session, token))).isEqualTo(new Outcome.Done());
+        assertThat(apply(release(session, token))).isEqualTo(new CommandOutcome.Done());
         refused(release(session, token), Refusal.LOCK_LOST);
     }
 
     @Test
     void guard_isGoodOnlyWhileItsTokenHolds() {
         long token = granted(acquire(session, FOREVER));
-        assertThat(apply(guarded(token, write()))).isInstanceOf(Outcome.Written.class);
+        assertThat(apply(guarded(token, write()))).isInstanceOf(CommandOutcome.Written.class);
         apply(release(session, token));
         refused(guarded(token, write()), Refusal.LOCK_LOST);
         long next = granted(acquire(b, FOREVER));
         refused(guarded(token, write()), Refusal.LOCK_LOST);
         refused(guarded(next + 1, write()), Refusal.LOCK_LOST);
-        assertThat(apply(guarded(next, write()))).isInstanceOf(Outcome.Written.class);
+        assertThat(apply(guarded(next, write()))).isInstanceOf(CommandOutcome.Written.class);
     }
 
     @Test
@@ -185,7 +185,7 @@ class EngineLockTest extends EngineScenario {
     void guardedWrite_repeatedAfterTheEnd_hasHappened() {
         long token = granted(acquire(session, FOREVER));
         Command write = guarded(token, write());
-        Outcome written = apply(write);
+        CommandOutcome written = apply(write);
         apply(release(session, token));
         assertThat(apply(write)).isEqualTo(written);
         assertThat(engine.state().store().table().size()).isEqualTo(1);
@@ -196,7 +196,7 @@ class EngineLockTest extends EngineScenario {
         long token = granted(acquire(session, FOREVER));
         long other = granted(apply(origin().asks(n -> new Request.AcquireLock(n, "other", 0))));
         var guards = List.of(new Request.Guard(SCENE, token), new Request.Guard("other", other));
-        assertThat(apply(Asked.guarded(guards, write()))).isInstanceOf(Outcome.Written.class);
+        assertThat(apply(Asked.guarded(guards, write()))).isInstanceOf(CommandOutcome.Written.class);
         apply(origin().asks(n -> new Request.ReleaseLock(n, "other", other)));
         refused(Asked.guarded(guards, write()), Refusal.LOCK_LOST);
     }
@@ -213,7 +213,7 @@ class EngineLockTest extends EngineScenario {
     void guardedTake_thatWaits_endsWithTheHold() {
         long token = granted(acquire(session, FOREVER));
         var take = (Command.OfSession) match(MatchKind.TAKE, 0, FOREVER, 0, base, "x", null);
-        assertThat(apply(guarded(token, take))).isEqualTo(new Outcome.Blocked());
+        assertThat(apply(guarded(token, take))).isEqualTo(new CommandOutcome.Blocked());
         long waiting = sequence;
         apply(release(session, token));
         assertThat(completed).hasSize(1).first().asString().startsWith(waiting + ":Refused[reason=LOCK_LOST");
@@ -248,7 +248,7 @@ class EngineLockTest extends EngineScenario {
         long transaction = begin(FOREVER);
         apply(guarded(token, origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, "x", "y")))));
         assertThat(apply(guarded(token, origin().asks(n -> new Request.Commit(n, transaction, List.of())))))
-                .isInstanceOf(Outcome.Committed.class);
+                .isInstanceOf(CommandOutcome.Committed.class);
         apply(release(session, token));
         assertThat(take(base, null, null)).isEqualTo("x,y");
     }
@@ -266,7 +266,7 @@ class EngineLockTest extends EngineScenario {
         apply(release(session, token));
         assertThat(apply(new TwoPhaseCommitCommand.PrepareForeign("manager", 1, false)))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         outcome -> assertThat(outcome.reason()).isEqualTo(Refusal.UNKNOWN_TRANSACTION));
         assertThat(completed).noneMatch(text -> text.contains("LockGranted"));
         apply(new TwoPhaseCommitCommand.EndForeign("manager", 2, true));
@@ -311,7 +311,7 @@ class EngineLockTest extends EngineScenario {
     @Test
     void await_givesTheLockBack_andComesBackSignalled() {
         long token = granted(acquire(session, FOREVER));
-        assertThat(await(session, token, FOREVER)).isEqualTo(new Outcome.Blocked());
+        assertThat(await(session, token, FOREVER)).isEqualTo(new CommandOutcome.Blocked());
         long waiting = sequence;
         long other = granted(acquire(b, 0));
         refused(guarded(token, write()), Refusal.LOCK_LOST);
@@ -397,7 +397,7 @@ class EngineLockTest extends EngineScenario {
         refused(origin().asks(n -> new Request.AwaitSignal(n, SCENE, token, FULL, 0)), Refusal.BAD_REQUEST);
     }
 
-    private Outcome acquire(long of, long timeout) {
+    private CommandOutcome acquire(long of, long timeout) {
         return apply(new Command.Origin(of, ++sequence).asks(n -> new Request.AcquireLock(n, SCENE, timeout)));
     }
 
@@ -405,7 +405,7 @@ class EngineLockTest extends EngineScenario {
         return new Command.Origin(of, ++sequence).asks(n -> new Request.ReleaseLock(n, SCENE, token));
     }
 
-    private Outcome await(long of, long token, long timeout) {
+    private CommandOutcome await(long of, long token, long timeout) {
         return apply(
                 new Command.Origin(of, ++sequence).asks(n -> new Request.AwaitSignal(n, SCENE, token, FULL, timeout)));
     }
@@ -425,12 +425,12 @@ class EngineLockTest extends EngineScenario {
     private void refused(Command command, Refusal reason) {
         assertThat(apply(command))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         outcome -> assertThat(outcome.reason()).isEqualTo(reason));
     }
 
-    private static long granted(Outcome outcome) {
-        assertThat(outcome).isInstanceOf(Outcome.LockGranted.class);
-        return ((Outcome.LockGranted) outcome).token();
+    private static long granted(CommandOutcome outcome) {
+        assertThat(outcome).isInstanceOf(CommandOutcome.LockGranted.class);
+        return ((CommandOutcome.LockGranted) outcome).token();
     }
 }

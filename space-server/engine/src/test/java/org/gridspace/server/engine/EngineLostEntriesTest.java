@@ -9,12 +9,12 @@ import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class EngineLostEntriesTest extends EngineScenario {
     private static final String LARGE = "t".repeat(2_000);
 
-    private List<Template> all;
+    private List<EncodedTemplate> all;
 
     EngineLostEntriesTest() {
         engine.keepValuesIn(new MemoryValueStore(1 << 10, () -> true));
@@ -46,7 +46,7 @@ class EngineLostEntriesTest extends EngineScenario {
     }
 
     private List<Long> ids(Command request) {
-        return Session.allEntriesOf(apply(request)).stream()
+        return SessionState.allEntriesOf(apply(request)).stream()
                 .map(FoundEntry::entryId)
                 .toList();
     }

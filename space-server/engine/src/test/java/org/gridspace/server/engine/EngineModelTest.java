@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.IndexMemory;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.entries.CollidingHash;
@@ -119,7 +119,11 @@ class EngineModelTest {
     }
 
     private record Done(
-            int step, long moment, Command command, Outcome outcome, Map<Command.Origin, Outcome> completed) {
+            int step,
+            long moment,
+            Command command,
+            CommandOutcome outcome,
+            Map<Command.Origin, CommandOutcome> completed) {
         @Override
         public String toString() {
             return step + " @" + moment + " " + Show.of(command) + " → " + Show.of(outcome) + Show.of(completed);
@@ -166,9 +170,9 @@ class EngineModelTest {
         }
 
         private void compare(int step, Command command, long moment) {
-            var results = new Outcome[2];
-            var expected = new HashMap<Command.Origin, Outcome>();
-            var completed = new HashMap<Command.Origin, Outcome>();
+            var results = new CommandOutcome[2];
+            var expected = new HashMap<Command.Origin, CommandOutcome>();
+            var completed = new HashMap<Command.Origin, CommandOutcome>();
             var events = new ArrayList<Completions.Event>();
             var toDo = new ArrayList<TransactionEffect>();
             results[0] = reference.apply(command, moment, receiver(expected, events, toDo));
@@ -192,12 +196,12 @@ class EngineModelTest {
         }
 
         private static Completions receiver(
-                Map<Command.Origin, Outcome> completed,
+                Map<Command.Origin, CommandOutcome> completed,
                 List<Completions.Event> happened,
                 List<TransactionEffect> toDo) {
             return new Completions() {
                 @Override
-                public void completed(Command.Origin request, Outcome outcome) {
+                public void completed(Command.Origin request, CommandOutcome outcome) {
                     require(completed.put(request, outcome) == null, () -> "completed twice: " + request);
                 }
 
@@ -221,7 +225,8 @@ class EngineModelTest {
             require(same, () -> "happened " + Show.of(happened) + ", not " + Show.of(expected));
         }
 
-        private static void same(Map<Command.Origin, Outcome> expected, Map<Command.Origin, Outcome> completed) {
+        private static void same(
+                Map<Command.Origin, CommandOutcome> expected, Map<Command.Origin, CommandOutcome> completed) {
             require(expected.keySet().equals(completed.keySet()), () -> "completed " + completed.keySet());
             expected.forEach((request, outcome) -> same("completion of " + request, outcome, completed.get(request)));
         }
@@ -241,7 +246,7 @@ class EngineModelTest {
             return text.toString();
         }
 
-        private static void same(String what, Outcome expected, Outcome actual) {
+        private static void same(String what, CommandOutcome expected, CommandOutcome actual) {
             require(Show.same(expected, actual), () -> what + " is " + Show.of(actual) + ", not " + Show.of(expected));
         }
 

@@ -9,15 +9,15 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,19 +31,19 @@ class EngineOrderTest extends EngineScenario {
         apply(new ServiceCommand.RaiseLevel(level));
     }
 
-    private Template with(Condition... conditions) {
-        return new Template(EntryType.ANY_VERSION + base, pack(null, null), List.of(conditions));
+    private EncodedTemplate with(Condition... conditions) {
+        return new EncodedTemplate(EntryType.ANY_VERSION + base, pack(null, null), List.of(conditions));
     }
 
     private static Condition atLeast(int field, String value) {
         return new Condition(field, Comparison.AT_LEAST, bytes(value));
     }
 
-    private Outcome takeBatch(Template template, long timeout, long most) {
+    private CommandOutcome takeBatch(EncodedTemplate template, long timeout, long most) {
         return apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(template), timeout, most)));
     }
 
-    private Outcome ask(MatchKind kind, long transaction, Template template, long timeout) {
+    private CommandOutcome ask(MatchKind kind, long transaction, EncodedTemplate template, long timeout) {
         return apply(origin().asks(n -> new Request.Match(n, kind, transaction, template, timeout, 0)));
     }
 
@@ -180,7 +180,7 @@ class EngineOrderTest extends EngineScenario {
 
         assertThat(ask(MatchKind.TAKE, 0, with(BY_B), 0))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.BAD_REQUEST));
     }
 }

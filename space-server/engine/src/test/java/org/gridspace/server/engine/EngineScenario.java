@@ -8,16 +8,16 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,16 +64,17 @@ abstract class EngineScenario {
     }
 
     long open(long id, long leaseMillis) {
-        return ((Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(id, id), leaseMillis)))
+        return ((CommandOutcome.SessionOpened)
+                        apply(new ServiceCommand.OpenSession(new SessionId(id, id), leaseMillis)))
                 .session();
     }
 
     int define(EntryType type) {
-        return ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(type))).typeId();
+        return ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(type))).typeId();
     }
 
     long begin(long leaseMillis) {
-        return ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 0, leaseMillis)))).transaction();
+        return ((CommandOutcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 0, leaseMillis)))).transaction();
     }
 
     void write(int type, String... fields) {
@@ -82,7 +83,7 @@ abstract class EngineScenario {
 
     void write(long lease, int type, String... fields) {
         assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(lease, type, fields)))))
-                .isInstanceOf(Outcome.Written.class);
+                .isInstanceOf(CommandOutcome.Written.class);
     }
 
     String take(int type, String... fields) {
@@ -95,28 +96,28 @@ abstract class EngineScenario {
 
     void blocked(MatchKind kind, long transaction, long timeout, int type, String... fields) {
         long wait = timeout == 0 ? FOREVER : timeout;
-        assertThat(apply(match(kind, transaction, wait, 0, type, fields))).isEqualTo(new Outcome.Blocked());
+        assertThat(apply(match(kind, transaction, wait, 0, type, fields))).isEqualTo(new CommandOutcome.Blocked());
     }
 
     /** Repeats a blocked request, as a client does after it reconnects. */
     void repeat(long of, long waiting) {
-        var template = new Template(base, pack(null, null));
+        var template = new EncodedTemplate(base, pack(null, null));
         apply(new Command.Origin(of, waiting).asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, FOREVER, 0)));
     }
 
     Command match(MatchKind kind, long transaction, long timeout, long hold, int type, String... fields) {
-        return origin().asks(
-                        n -> new Request.Match(n, kind, transaction, new Template(type, pack(fields)), timeout, hold));
+        return origin().asks(n ->
+                new Request.Match(n, kind, transaction, new EncodedTemplate(type, pack(fields)), timeout, hold));
     }
 
     Command.Origin origin() {
         return new Command.Origin(session, ++sequence);
     }
 
-    Outcome apply(Command command) {
+    CommandOutcome apply(Command command) {
         return engine.apply(command, now, new Completions() {
             @Override
-            public void completed(Command.Origin request, Outcome outcome) {
+            public void completed(Command.Origin request, CommandOutcome outcome) {
                 completed.add(request.sequence() + ":" + text(outcome));
             }
 
@@ -129,29 +130,29 @@ abstract class EngineScenario {
         });
     }
 
-    static Template template(int type, String... fields) {
-        return new Template(type, pack(fields));
+    static EncodedTemplate template(int type, String... fields) {
+        return new EncodedTemplate(type, pack(fields));
     }
 
     static NewEntry entry(long lease, int type, String... fields) {
         return new NewEntry(type, pack(fields), lease);
     }
 
-    static String text(Outcome outcome) {
-        if (outcome instanceof Outcome.FoundBatch) {
+    static String text(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.FoundBatch) {
             return texts(outcome).toString();
         }
-        if (!(outcome instanceof Outcome.Found found)) {
-            return outcome instanceof Outcome.NothingFound ? "nothing" : outcome.toString();
+        if (!(outcome instanceof CommandOutcome.Found found)) {
+            return outcome instanceof CommandOutcome.NothingFound ? "nothing" : outcome.toString();
         }
         return text(found.fields());
     }
 
     /** Returns the entries of a batch or a match set page as text. */
-    static List<String> texts(Outcome outcome) {
-        List<FoundEntry> entries = outcome instanceof Outcome.ContentsPage page
+    static List<String> texts(CommandOutcome outcome) {
+        List<FoundEntry> entries = outcome instanceof CommandOutcome.ContentsPage page
                 ? page.entries()
-                : ((Outcome.FoundBatch) outcome).entries();
+                : ((CommandOutcome.FoundBatch) outcome).entries();
         return entries.stream().map(entry -> text(entry.fields())).toList();
     }
 

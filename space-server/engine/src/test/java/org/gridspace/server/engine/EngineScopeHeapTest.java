@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.work.ScopedCommandFilter;
 import org.gridspace.vocabulary.Refusal;
@@ -36,9 +36,9 @@ class EngineScopeHeapTest extends ScopeScenario {
         apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", HEAP, 1_000)));
         assertOutOfScope(apply(step(inside(), new HeapStep.End())));
         assertOutOfScope(apply(inside().asks(n -> new HeapRequest.RenewHeap(n, HEAP, HeapRequest.RenewHeap.KEEP))));
-        Outcome entered = apply(step(inside(), new HeapStep.Enter(1, 0)));
-        assertThat(((Outcome.Synced) entered).news().token()).isPositive();
-        assertThat(apply(step(origin(), new HeapStep.Enter(1, 1)))).isEqualTo(new Outcome.Blocked());
+        CommandOutcome entered = apply(step(inside(), new HeapStep.Enter(1, 0)));
+        assertThat(((CommandOutcome.Synced) entered).news().token()).isPositive();
+        assertThat(apply(step(origin(), new HeapStep.Enter(1, 1)))).isEqualTo(new CommandOutcome.Blocked());
         apply(origin().asks(n -> new Request.Abort(n, hold)));
         assertThat(completed).hasSize(1).first().asString().contains("Synced");
     }
@@ -47,10 +47,10 @@ class EngineScopeHeapTest extends ScopeScenario {
     void waits_ofATask_areBounded() {
         apply(step(origin(), new HeapStep.Enter(1, 0)));
         for (int i = 0; i < ScopedCommandFilter.MAX_WAITS; i++) {
-            assertThat(apply(step(inside(), new HeapStep.Enter(1, 9)))).isEqualTo(new Outcome.Blocked());
+            assertThat(apply(step(inside(), new HeapStep.Enter(1, 9)))).isEqualTo(new CommandOutcome.Blocked());
         }
         assertRefused(apply(step(inside(), new HeapStep.Enter(1, 9))), Refusal.LIMIT);
-        assertThat(apply(step(inside(), new HeapStep.Nothing()))).isInstanceOf(Outcome.Synced.class);
+        assertThat(apply(step(inside(), new HeapStep.Nothing()))).isInstanceOf(CommandOutcome.Synced.class);
     }
 
     @Test

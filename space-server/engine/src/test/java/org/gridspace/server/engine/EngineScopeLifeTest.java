@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.IndexedEntrySet;
@@ -19,9 +19,9 @@ import org.gridspace.server.engine.work.ScopeManager;
 import org.gridspace.server.engine.work.ScopedCommandFilter;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,8 @@ class EngineScopeLifeTest extends ScopeScenario {
     void opening_withoutATakenEntry_isRefused() {
         assertRefused(openScope(7, begin(1_000), "job"), Refusal.BAD_REQUEST);
         assertRefused(openScope(7, 4711, "job"), Refusal.UNKNOWN_TRANSACTION);
-        long shared = ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 1L << 41, 1_000)))).transaction();
+        long shared =
+                ((CommandOutcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 1L << 41, 1_000)))).transaction();
         write(task, "A", "2");
         assertThat(take(MatchKind.TAKE, shared, task, "A", "2")).isEqualTo("A,2");
         assertRefused(openScope(7, shared, "job"), Refusal.UNKNOWN_TRANSACTION);
@@ -73,20 +74,20 @@ class EngineScopeLifeTest extends ScopeScenario {
     @Test
     void opening_repeatedUnderItsNumber_opensOne() {
         var request = origin().asks(n -> new Request.OpenScope(n, 7, 7, 10_000, hold, "job", LONGEST));
-        assertThat(apply(request)).isEqualTo(new Outcome.Done());
-        assertThat(apply(request)).isEqualTo(new Outcome.Done());
+        assertThat(apply(request)).isEqualTo(new CommandOutcome.Done());
+        assertThat(apply(request)).isEqualTo(new CommandOutcome.Done());
         assertThat(engine.state().sessions().size()).isEqualTo(3);
     }
 
     @Test
     void opening_tooMany_isRefused() {
         for (int i = 1; i < ScopeManager.MAX_SCOPED_SESSIONS_PER_PARENT; i++) {
-            assertThat(openScope(1_000 + i, hold, "job")).isEqualTo(new Outcome.Done());
+            assertThat(openScope(1_000 + i, hold, "job")).isEqualTo(new CommandOutcome.Done());
             apply(new IdempotentCommand.Acknowledge(worker, sequence, new long[0]));
         }
         assertRefused(openScope(999, hold, "job"), Refusal.LIMIT);
         apply(new IdempotentCommand.CloseSession(scoped));
-        assertThat(openScope(999, hold, "job")).isEqualTo(new Outcome.Done());
+        assertThat(openScope(999, hold, "job")).isEqualTo(new CommandOutcome.Done());
     }
 
     @Test
@@ -130,7 +131,7 @@ class EngineScopeLifeTest extends ScopeScenario {
         apply(new IdempotentCommand.CloseSession(scoped));
         assertEnded();
         assertThat(left()).containsExactly("A,taken", "A,under", "B,other");
-        assertThat(apply(origin().asks(n -> new Request.Abort(n, hold)))).isEqualTo(new Outcome.Done());
+        assertThat(apply(origin().asks(n -> new Request.Abort(n, hold)))).isEqualTo(new CommandOutcome.Done());
     }
 
     @Test
@@ -151,7 +152,7 @@ class EngineScopeLifeTest extends ScopeScenario {
         apply(new ServiceCommand.Tick());
         assertEnded();
         assertThat(apply(origin().asks(n -> new Request.Commit(n, hold, List.of()))))
-                .isInstanceOf(Outcome.Committed.class);
+                .isInstanceOf(CommandOutcome.Committed.class);
     }
 
     @Test
@@ -172,17 +173,17 @@ class EngineScopeLifeTest extends ScopeScenario {
         var begin = inside().asks(n -> new Request.Begin(n, 0, 1_000));
         var wait = inside().asks(
                         n -> new Request.Match(n, MatchKind.TAKE, 0, template(scopedTask, "A", null), FOREVER, 0));
-        var found = (Outcome.Found) apply(take);
-        Outcome written = apply(write);
-        Outcome begun = apply(begin);
+        var found = (CommandOutcome.Found) apply(take);
+        CommandOutcome written = apply(write);
+        CommandOutcome begun = apply(begin);
         apply(wait);
         apply(new IdempotentCommand.DetachSession(scoped, 2));
         write(task, "A", "while nobody was there");
         assertThat(completed).isEmpty();
         apply(new ServiceCommand.AttachSession(new SessionId(100, 100), 0));
-        assertThat(apply(wait)).isInstanceOf(Outcome.Blocked.class);
+        assertThat(apply(wait)).isInstanceOf(CommandOutcome.Blocked.class);
         assertThat(completed).hasSize(1);
-        var again = (Outcome.Found) apply(take);
+        var again = (CommandOutcome.Found) apply(take);
         assertThat(again.entryId()).isEqualTo(found.entryId());
         assertThat(again.typeId()).isEqualTo(found.typeId());
         assertThat(apply(write)).isEqualTo(written);
@@ -194,15 +195,15 @@ class EngineScopeLifeTest extends ScopeScenario {
     void entries_areBounded_andThoseThatAreGoneDontCount() {
         var batch = new ArrayList<>(Collections.nCopies(ScopeQuota.MAX_ENTRIES, entry(9_999, scopedNote, "A", "x")));
         var all = inside().asks(n -> new Request.WriteBatch(n, 0, batch));
-        assertThat(apply(all)).isInstanceOf(Outcome.WrittenBatch.class);
+        assertThat(apply(all)).isInstanceOf(CommandOutcome.WrittenBatch.class);
         assertRefused(writeInside(scopedNote, "A", "one more"), Refusal.LIMIT);
-        assertThat(apply(all)).as("repeated").isInstanceOf(Outcome.WrittenBatch.class);
+        assertThat(apply(all)).as("repeated").isInstanceOf(CommandOutcome.WrittenBatch.class);
         for (int i = 0; i < 2_000; i++) {
             assertThat(take(note, "A", "x")).isEqualTo("A,x");
         }
         now += 100;
         for (int i = 0; i < 2_000; i++) {
-            assertThat(writeInside(scopedNote, "A", "y")).isInstanceOf(Outcome.Written.class);
+            assertThat(writeInside(scopedNote, "A", "y")).isInstanceOf(CommandOutcome.Written.class);
         }
         assertRefused(writeInside(scopedNote, "A", "one more"), Refusal.LIMIT);
     }
@@ -211,26 +212,26 @@ class EngineScopeLifeTest extends ScopeScenario {
     void bytes_areBounded() {
         String large = "x".repeat(8_000_000);
         for (int i = 0; i < 8; i++) {
-            assertThat(writeInside(scopedNote, "A", large)).isInstanceOf(Outcome.Written.class);
+            assertThat(writeInside(scopedNote, "A", large)).isInstanceOf(CommandOutcome.Written.class);
         }
         assertRefused(writeInside(scopedNote, "A", large), Refusal.LIMIT);
-        long begun = ((Outcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 1_000)))).transaction();
+        long begun = ((CommandOutcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 1_000)))).transaction();
         var commit = inside().asks(n -> new Request.Commit(n, begun, List.of(entry(FOREVER, scopedNote, "A", large))));
         assertRefused(apply(commit), Refusal.LIMIT);
-        assertThat(writeInside(scopedNote, "A", "small")).isInstanceOf(Outcome.Written.class);
+        assertThat(writeInside(scopedNote, "A", "small")).isInstanceOf(CommandOutcome.Written.class);
     }
 
     @Test
     void waitsAndTransactions_areBounded() {
         for (int i = 0; i < ScopedCommandFilter.MAX_WAITS; i++) {
             assertThat(matchInside(MatchKind.READ, FOREVER, scopedNote, "A", "x"))
-                    .isEqualTo(new Outcome.Blocked());
+                    .isEqualTo(new CommandOutcome.Blocked());
         }
         assertRefused(matchInside(MatchKind.READ, FOREVER, scopedNote, "A", "x"), Refusal.LIMIT);
         assertThat(text(matchInside(MatchKind.READ, 0, scopedNote, "A", "x"))).isEqualTo("nothing");
         for (int i = 0; i < ScopedCommandFilter.MAX_TRANSACTIONS; i++) {
             assertThat(apply(inside().asks(n -> new Request.Begin(n, 0, 1_000))))
-                    .isInstanceOf(Outcome.Begun.class);
+                    .isInstanceOf(CommandOutcome.Begun.class);
         }
         assertRefused(apply(inside().asks(n -> new Request.Begin(n, 0, 1_000))), Refusal.LIMIT);
         var templates = Collections.nCopies(ScopedCommandFilter.MAX_TEMPLATES + 1, template(scopedNote, "A", null));
@@ -242,9 +243,9 @@ class EngineScopeLifeTest extends ScopeScenario {
         for (int i = 9; i >= 0; i--) {
             writeInside(scopedNote, "A", "n" + i);
         }
-        var ranged =
-                new Template(scopedNote, pack("A", null), List.of(new Condition(1, Comparison.AT_LEAST, bytes("n3"))));
-        Outcome batch = apply(inside().asks(n -> new Request.TakeBatch(n, 0, List.of(ranged), 0, 100)));
+        var ranged = new EncodedTemplate(
+                scopedNote, pack("A", null), List.of(new Condition(1, Comparison.AT_LEAST, bytes("n3"))));
+        CommandOutcome batch = apply(inside().asks(n -> new Request.TakeBatch(n, 0, List.of(ranged), 0, 100)));
         assertThat(texts(batch))
                 .hasSize(ScopedCommandFilter.MAX_RANGE_BATCH_ENTRIES)
                 .allMatch(text -> text.compareTo("A,n3") >= 0);
@@ -314,15 +315,15 @@ class EngineScopeLifeTest extends ScopeScenario {
                 template[i] = (mask >> i & 1) != 0 ? "x" : null;
             }
             template[11] = "A";
-            assertThat(matchInside(MatchKind.READ, 0, its, template)).isInstanceOf(Outcome.Found.class);
+            assertThat(matchInside(MatchKind.READ, 0, its, template)).isInstanceOf(CommandOutcome.Found.class);
             template[0] = "y";
-            assertThat(matchInside(MatchKind.READ, FOREVER, its, template)).isEqualTo(new Outcome.Blocked());
+            assertThat(matchInside(MatchKind.READ, FOREVER, its, template)).isEqualTo(new CommandOutcome.Blocked());
         }
         TypeNode node = engine.state().types().node(type);
         assertThat(node).isNotNull();
         assertThat(node.partition(0).indexes()).hasSizeLessThanOrEqualTo(IndexedEntrySet.MAX_SCOPED_INDEXES + 1);
         assertThat(engine.state().waits().watches().of(node).shapeCount()).isEqualTo(1);
-        var ranged = new Template(
+        var ranged = new EncodedTemplate(
                 its,
                 pack(null, null, null, null, null, null, null, null, null, null, null, "A"),
                 List.of(new Condition(3, Comparison.AT_LEAST, bytes("x"))));
@@ -330,7 +331,7 @@ class EngineScopeLifeTest extends ScopeScenario {
             write(type, entry);
         }
         assertThat(apply(inside().asks(n -> new Request.Match(n, MatchKind.READ, 0, ranged, 0, 0))))
-                .isInstanceOf(Outcome.Found.class);
+                .isInstanceOf(CommandOutcome.Found.class);
         assertThat(node.partition(0).ordered()).isEmpty();
     }
 
@@ -345,13 +346,13 @@ class EngineScopeLifeTest extends ScopeScenario {
         write(note, "B", "other");
         assertThat(text(matchInside(MatchKind.TAKE, 0, scopedNote, "A", "taken")))
                 .isEqualTo("A,taken");
-        long own = ((Outcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 100_000)))).transaction();
+        long own = ((CommandOutcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 100_000)))).transaction();
         apply(inside().asks(n -> new Request.Write(n, own, entry(FOREVER, scopedNote, "A", "written"))));
         var taking =
                 inside().asks(n -> new Request.Match(n, MatchKind.TAKE, own, template(scopedNote, "A", "under"), 0, 0));
         assertThat(text(apply(taking))).isEqualTo("A,under");
         assertThat(matchInside(MatchKind.TAKE, FOREVER, scopedNote, "A", "never"))
-                .isEqualTo(new Outcome.Blocked());
+                .isEqualTo(new CommandOutcome.Blocked());
     }
 
     private void assertEnded() {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.work.ScopedCommandFilter;
@@ -33,26 +33,26 @@ class EngineScopeLockTest extends ScopeScenario {
         stranger = scope(300, hold(task, "B", "1"));
     }
 
-    private Outcome acquire(long of, long timeout) {
+    private CommandOutcome acquire(long of, long timeout) {
         return apply(inside(of).asks(n -> new Request.AcquireLock(n, SCENE, timeout)));
     }
 
-    private static long granted(Outcome outcome) {
-        return ((Outcome.LockGranted) outcome).token();
+    private static long granted(CommandOutcome outcome) {
+        return ((CommandOutcome.LockGranted) outcome).token();
     }
 
-    private Outcome release(long of, long token) {
+    private CommandOutcome release(long of, long token) {
         return apply(inside(of).asks(n -> new Request.ReleaseLock(n, SCENE, token)));
     }
 
     @Test
     void lock_excludesSessionsOfItsScope_andNobodyElse() {
         long token = granted(acquire(scoped, 0));
-        assertThat(acquire(sibling, 0)).isEqualTo(new Outcome.NothingFound());
+        assertThat(acquire(sibling, 0)).isEqualTo(new CommandOutcome.NothingFound());
         granted(acquire(stranger, 0));
         granted(apply(origin().asks(n -> new Request.AcquireLock(n, SCENE, 0))));
-        assertThat(acquire(sibling, FOREVER)).isEqualTo(new Outcome.Blocked());
-        assertThat(release(scoped, token)).isEqualTo(new Outcome.Done());
+        assertThat(acquire(sibling, FOREVER)).isEqualTo(new CommandOutcome.Blocked());
+        assertThat(release(scoped, token)).isEqualTo(new CommandOutcome.Done());
         assertThat(completed).hasSize(1).first().asString().contains("LockGranted");
     }
 
@@ -134,7 +134,7 @@ class EngineScopeLockTest extends ScopeScenario {
     void waitsForLocks_countAsWaits() {
         granted(acquire(sibling, 0));
         for (int i = 0; i < ScopedCommandFilter.MAX_WAITS; i++) {
-            assertThat(acquire(scoped, FOREVER)).isEqualTo(new Outcome.Blocked());
+            assertThat(acquire(scoped, FOREVER)).isEqualTo(new CommandOutcome.Blocked());
         }
         assertRefused(acquire(scoped, FOREVER), Refusal.LIMIT);
         assertRefused(matchInside(MatchKind.TAKE, FOREVER, scopedNote, "A", "never"), Refusal.LIMIT);

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.EventKind;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class EngineScopeTest extends ScopeScenario {
     @Test
     void write_ofTheScope_isSeenByEverybody() {
-        assertThat(writeInside(scopedNote, "A", "hello")).isInstanceOf(Outcome.Written.class);
+        assertThat(writeInside(scopedNote, "A", "hello")).isInstanceOf(CommandOutcome.Written.class);
         assertThat(take(note, "A", null)).isEqualTo("A,hello");
     }
 
@@ -81,7 +81,7 @@ class EngineScopeTest extends ScopeScenario {
     @Test
     void supertypeWithoutFields_isNoHindrance() {
         int its = defineIn(scoped, new EntryType(List.of(level("Abstract"), level("Real", "job", "text"))));
-        assertThat(writeInside(its, "A", "x")).isInstanceOf(Outcome.Written.class);
+        assertThat(writeInside(its, "A", "x")).isInstanceOf(CommandOutcome.Written.class);
         assertOutOfScope(matchInside(MatchKind.READ, 0, defineIn(scoped, new EntryType(List.of(level("Abstract"))))));
     }
 
@@ -95,7 +95,7 @@ class EngineScopeTest extends ScopeScenario {
         assertOutOfScope(matchInside(MatchKind.READ, 0, its, "A", null));
         assertOutOfScope(matchInside(MatchKind.READ, 0, its, null, "A"));
         assertOutOfScope(writeInside(its, "A", "B"));
-        assertThat(writeInside(its, "A", "A")).isInstanceOf(Outcome.Written.class);
+        assertThat(writeInside(its, "A", "A")).isInstanceOf(CommandOutcome.Written.class);
     }
 
     @Test
@@ -148,7 +148,7 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n -> new ClaimRequest.Throttle(n, "Base", ClaimRequest.Throttle.Kind.PAUSE, 0, 0)));
         refused.forEach(command -> assertOutOfScope(apply(command)));
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(9, 9), 0)))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
     }
 
     @Test
@@ -159,7 +159,7 @@ class EngineScopeTest extends ScopeScenario {
             assertRefused(matchInside(MatchKind.READ, 0, number, "A", null), Refusal.UNKNOWN_TYPE);
         }
         assertThat(apply(new IdempotentCommand.DescribeType(scoped, scopedNote)))
-                .isEqualTo(new Outcome.TypeIs(NOTE));
+                .isEqualTo(new CommandOutcome.TypeIs(NOTE));
     }
 
     @Test
@@ -175,31 +175,31 @@ class EngineScopeTest extends ScopeScenario {
     void typeOfAnEntryThatWasGiven_isKnown() {
         int own = define(new EntryType(List.of(level("Note", "job", "text"), level("Sub", "more"))));
         write(own, "A", "hi", "there");
-        var found = (Outcome.Found) matchInside(MatchKind.READ, 0, scopedNote, "A", null);
-        var described = (Outcome.TypeIs) apply(new IdempotentCommand.DescribeType(scoped, found.typeId()));
+        var found = (CommandOutcome.Found) matchInside(MatchKind.READ, 0, scopedNote, "A", null);
+        var described = (CommandOutcome.TypeIs) apply(new IdempotentCommand.DescribeType(scoped, found.typeId()));
         assertThat(described.type().className()).isEqualTo("Sub");
     }
 
     @Test
     void transactions_ofTheSession_work() {
-        var begun = (Outcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 1_000)));
+        var begun = (CommandOutcome.Begun) apply(inside().asks(n -> new Request.Begin(n, 0, 1_000)));
         var first = inside().asks(n -> new Request.Write(n, begun.transaction(), entry(FOREVER, scopedNote, "A", "1")));
-        assertThat(apply(first)).isInstanceOf(Outcome.Written.class);
+        assertThat(apply(first)).isInstanceOf(CommandOutcome.Written.class);
         assertThat(take(note, null, null)).isEqualTo("nothing");
         var foreign =
                 inside().asks(n -> new Request.Commit(n, begun.transaction(), List.of(entry(9, scopedNote, "B", "2"))));
         assertOutOfScope(apply(foreign));
         var last =
                 inside().asks(n -> new Request.Commit(n, begun.transaction(), List.of(entry(9, scopedNote, "A", "2"))));
-        assertThat(((Outcome.Committed) apply(last)).entryIds()).hasSize(1);
+        assertThat(((CommandOutcome.Committed) apply(last)).entryIds()).hasSize(1);
         assertThat(take(note, null, null)).isEqualTo("A,1");
         assertThat(take(note, null, null)).isEqualTo("A,2");
     }
 
     @Test
     void transactions_ofOthers_areUnknownWhateverTheirNumber() {
-        long shared =
-                ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 1L << 41, 100_000)))).transaction();
+        long shared = ((CommandOutcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 1L << 41, 100_000))))
+                .transaction();
         var numbers = new ArrayList<>(List.of(shared, hold, begin(100_000), Long.MAX_VALUE));
         for (long number = 1; number < 100; number++) {
             numbers.add(number);
@@ -214,23 +214,23 @@ class EngineScopeTest extends ScopeScenario {
             assertUnknown(inside().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, number, 1)));
         }
         assertThat(apply(origin().asks(n -> new Request.Commit(n, hold, List.of()))))
-                .isInstanceOf(Outcome.Committed.class);
+                .isInstanceOf(CommandOutcome.Committed.class);
     }
 
     private void assertUnknown(Command command) {
-        Outcome outcome = apply(command);
+        CommandOutcome outcome = apply(command);
         assertRefused(outcome, Refusal.UNKNOWN_TRANSACTION);
     }
 
     @Test
     void leases_areCutAndOnlyOfTheScope() {
-        var written = (Outcome.Written) writeInside(scopedNote, "A", "1");
+        var written = (CommandOutcome.Written) writeInside(scopedNote, "A", "1");
         assertThat(written.expiresAtMillis()).isEqualTo(now + LONGEST);
         now += 1_000;
         Command renew = inside().asks(n -> new Request.RenewLease(n, LeaseKind.ENTRY, written.entryId(), FOREVER));
-        assertThat(apply(renew)).isEqualTo(new Outcome.Granted(now + LONGEST));
+        assertThat(apply(renew)).isEqualTo(new CommandOutcome.Granted(now + LONGEST));
         assertThat(apply(inside().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, written.entryId()))))
-                .isEqualTo(new Outcome.Done());
+                .isEqualTo(new CommandOutcome.Done());
         assertThat(take(note, "A", null)).isEqualTo("nothing");
     }
 
@@ -255,7 +255,7 @@ class EngineScopeTest extends ScopeScenario {
     @Test
     void lease_ofWhatAnotherSessionsTransactionHas_isUnknown() {
         write(note, "A", "x");
-        var found = (Outcome.Found) matchInside(MatchKind.READ, 0, scopedNote, "A", null);
+        var found = (CommandOutcome.Found) matchInside(MatchKind.READ, 0, scopedNote, "A", null);
         long reader = begin(100_000);
         assertThat(take(MatchKind.READ, reader, note, "A", null)).isEqualTo("A,x");
         Command cancel = inside().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, found.entryId()));
@@ -263,12 +263,12 @@ class EngineScopeTest extends ScopeScenario {
         assertThat(take(MatchKind.TAKE, reader, note, "A", null)).isEqualTo("A,x");
         assertRefused(apply(cancel), Refusal.UNKNOWN_LEASE);
         apply(origin().asks(n -> new Request.Abort(n, reader)));
-        assertThat(apply(cancel)).isEqualTo(new Outcome.Done());
+        assertThat(apply(cancel)).isEqualTo(new CommandOutcome.Done());
     }
 
     @Test
     void wait_hearsOfItsScopeOnly() {
-        assertThat(matchInside(MatchKind.TAKE, FOREVER, scopedNote, "A", null)).isEqualTo(new Outcome.Blocked());
+        assertThat(matchInside(MatchKind.TAKE, FOREVER, scopedNote, "A", null)).isEqualTo(new CommandOutcome.Blocked());
         write(note, "B", "theirs");
         assertThat(completed).isEmpty();
         write(note, "A", "ours");

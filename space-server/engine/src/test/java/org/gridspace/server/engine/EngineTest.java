@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.MatchKind;
@@ -65,12 +65,12 @@ class EngineTest extends EngineScenario {
     @Test
     void hold_whenItsLeaseEnds_returnsTheEntryAndRefusesTheCommit() {
         write(base, "task", "1");
-        Outcome.Found held = (Outcome.Found) apply(match(MatchKind.TAKE, 0, 0, 500, base, null, null));
+        CommandOutcome.Found held = (CommandOutcome.Found) apply(match(MatchKind.TAKE, 0, 0, 500, base, null, null));
         blocked(MatchKind.TAKE, 0, 10_000, base, null, null);
         now += 500;
         assertThat(apply(origin().asks(n ->
                         new Request.Commit(n, held.transaction(), List.of(entry(FOREVER, base, "r", "1"))))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         assertThat(completed).singleElement().asString().endsWith(":task,1");
         assertThat(take(0)).isEqualTo("nothing");
     }
@@ -78,7 +78,7 @@ class EngineTest extends EngineScenario {
     @Test
     void commit_withLastWrites_makesThemVisibleTogether() {
         write(base, "task", "1");
-        Outcome.Found held = (Outcome.Found) apply(match(MatchKind.TAKE, 0, 0, 500, base, null, null));
+        CommandOutcome.Found held = (CommandOutcome.Found) apply(match(MatchKind.TAKE, 0, 0, 500, base, null, null));
         apply(origin().asks(
                         n -> new Request.Commit(n, held.transaction(), List.of(entry(FOREVER, base, "result", "1")))));
         now += 1_000;
@@ -110,7 +110,7 @@ class EngineTest extends EngineScenario {
         assertThat(text(apply(take))).isEqualTo("x,1");
         assertThat(text(apply(take))).isEqualTo("x,1");
         apply(new IdempotentCommand.Acknowledge(session, sequence, new long[0]));
-        assertThat(apply(take)).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(take)).isInstanceOf(CommandOutcome.Refused.class);
     }
 
     /** A repeated read must not find and lock the next entry. */
@@ -243,13 +243,13 @@ class EngineTest extends EngineScenario {
     @Test
     void command_withBadValues_isRefusedAndChangesNothing() {
         assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(-5, base, "x", "1")))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(5, 99, "x", "1")))))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
         assertThat(apply(origin().asks(n -> new Request.Write(n, 0, entry(5, base, "x")))))
-                .isInstanceOf(Outcome.Refused.class);
-        assertThat(apply(match(MatchKind.TAKE, 0, -1, 0, base, "x", null))).isInstanceOf(Outcome.Refused.class);
-        assertThat(apply(match(MatchKind.TAKE, 77, 0, 0, base, "x", null))).isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(CommandOutcome.Refused.class);
+        assertThat(apply(match(MatchKind.TAKE, 0, -1, 0, base, "x", null))).isInstanceOf(CommandOutcome.Refused.class);
+        assertThat(apply(match(MatchKind.TAKE, 77, 0, 0, base, "x", null))).isInstanceOf(CommandOutcome.Refused.class);
         assertThat(take(0)).isEqualTo("nothing");
     }
 }

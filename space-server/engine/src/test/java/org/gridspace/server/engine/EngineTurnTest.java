@@ -9,16 +9,16 @@ import java.util.stream.IntStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IndexMemory;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClaimRequest.Release.Kind;
 import org.gridspace.wire.Request;
@@ -41,7 +41,7 @@ class EngineTurnTest extends EngineScenario {
         }
     }
 
-    private Command request(Template template, int limit, int count, long timeout) {
+    private Command request(EncodedTemplate template, int limit, int count, long timeout) {
         return origin().asks(n -> new ClaimRequest.Claim(n, template, timeout, RETRY, 1, count - 1, 0, limit));
     }
 
@@ -49,8 +49,8 @@ class EngineTurnTest extends EngineScenario {
         return claimsOf(apply(request(template(base, null, null), limit, count, 0)));
     }
 
-    private static List<AttemptedEntry> claimsOf(Outcome outcome) {
-        return outcome instanceof Outcome.Attempted claimed ? claimed.entries() : List.of();
+    private static List<AttemptedEntry> claimsOf(CommandOutcome outcome) {
+        return outcome instanceof CommandOutcome.Attempted claimed ? claimed.entries() : List.of();
     }
 
     private static String names(List<AttemptedEntry> claims) {
@@ -84,7 +84,7 @@ class EngineTurnTest extends EngineScenario {
         raise(FeatureLevel.TURNS - 1);
         writeAll("a1 a2 a3 b1 b2 c1");
 
-        assertThat(apply(request(template(base, null, null), 2, 1, 0))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(request(template(base, null, null), 2, 1, 0))).isInstanceOf(CommandOutcome.Refused.class);
         assertThat(names(handle(6))).isEqualTo("a1 a2 a3 b1 b2 c1");
     }
 
@@ -197,7 +197,8 @@ class EngineTurnTest extends EngineScenario {
         SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(99), EngineLimits.DEFAULT);
 
         assertThat(Images.of(restored)).isEqualTo(Images.of(engine));
-        Outcome outcome = restored.apply(request(template(base, null, null), 1, 9, 0), now, (request, done) -> {});
+        CommandOutcome outcome =
+                restored.apply(request(template(base, null, null), 1, 9, 0), now, (request, done) -> {});
         assertThat(names(claimsOf(outcome))).isEqualTo("c1 a2 b2");
     }
 

@@ -8,20 +8,20 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,11 +55,11 @@ class EngineVersionsTest extends EngineScenario {
         anyNew = EntryType.ANY_VERSION + added;
     }
 
-    private Template ranged(int type, int field, Comparison comparison, String value, String... fields) {
-        return new Template(type, pack(fields), List.of(new Condition(field, comparison, bytes(value))));
+    private EncodedTemplate ranged(int type, int field, Comparison comparison, String value, String... fields) {
+        return new EncodedTemplate(type, pack(fields), List.of(new Condition(field, comparison, bytes(value))));
     }
 
-    private Outcome takeBatch(long most, Template... templates) {
+    private CommandOutcome takeBatch(long most, EncodedTemplate... templates) {
         return apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(templates), 0, most)));
     }
 
@@ -89,7 +89,7 @@ class EngineVersionsTest extends EngineScenario {
         write(old, "ada", "1");
         assertThat(take(anyNew, "ada", null, "high")).isEqualTo("nothing");
         assertThat(takeBatch(5, ranged(anyNew, 2, Comparison.NOT_EQUAL, "high", null, null, null)))
-                .isEqualTo(new Outcome.NothingFound());
+                .isEqualTo(new CommandOutcome.NothingFound());
     }
 
     @Test
@@ -106,7 +106,7 @@ class EngineVersionsTest extends EngineScenario {
         below.apply(open, now, (request, outcome) -> {});
         assertThat(below.apply(match(MatchKind.TAKE, 0, 0, 0, EntryType.ANY_VERSION), now, (request, outcome) -> {}))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_TYPE));
     }
 
@@ -157,7 +157,7 @@ class EngineVersionsTest extends EngineScenario {
         apply(origin().asks(n -> new Request.Commit(n, transaction, List.of())));
         assertThat(completed).containsExactly(waits + ":nothing");
         assertThat(apply(match(MatchKind.TAKE_IF_EXISTS, 0, FOREVER, 0, anyOld, "ada", null)))
-                .isEqualTo(new Outcome.NothingFound());
+                .isEqualTo(new CommandOutcome.NothingFound());
     }
 
     @Test
@@ -178,8 +178,8 @@ class EngineVersionsTest extends EngineScenario {
             write(old, "ada", "" + i);
             write(added, "ada", "" + (i + 1), "high");
         }
-        List<Template> both = List.of(template(anyOld, null, null), template(anyNew, "ada", null, null));
-        var page = (Outcome.ContentsPage)
+        List<EncodedTemplate> both = List.of(template(anyOld, null, null), template(anyNew, "ada", null, null));
+        var page = (CommandOutcome.ContentsPage)
                 apply(origin().asks(n -> new Request.OpenContents(n, 0, both, FOREVER, FOREVER, 4)));
         assertThat(texts(page)).containsExactly("ada,1", "ada,2,high", "ada,3", "ada,4,high");
         assertThat(texts(apply(origin().asks(n -> new Request.ReadContents(
@@ -213,7 +213,7 @@ class EngineVersionsTest extends EngineScenario {
         }
         assertThat(Images.of(restored)).isEqualTo(Images.of(engine));
         assertThat(apply(match(MatchKind.READ, 0, 0, 0, anyNew, "bob", null, null)))
-                .isEqualTo(new Outcome.NothingFound());
+                .isEqualTo(new CommandOutcome.NothingFound());
     }
 
     @Test
@@ -238,7 +238,7 @@ class EngineVersionsTest extends EngineScenario {
     }
 
     private Command takeCharge(int typeId) {
-        var template = new Template(typeId, cents(990, Long.BYTES));
+        var template = new EncodedTemplate(typeId, cents(990, Long.BYTES));
         return origin().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, FOREVER, 0));
     }
 
@@ -247,7 +247,7 @@ class EngineVersionsTest extends EngineScenario {
         apply(new ServiceCommand.RaiseLevel(WholeNumbers.COMPARED_BY_VALUE_SINCE - 1));
         assertThat(apply(takeCharge(EntryType.ANY_VERSION + EntryType.ANY_WIDTH + defineCharge("long"))))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_TYPE));
     }
 

@@ -3,7 +3,7 @@ package org.gridspace.server.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
@@ -19,25 +19,25 @@ import org.junit.jupiter.api.Test;
 class ForeignTransactionTest extends TransactionScenario {
     private static final byte[] MANAGER = bytes("manager");
 
-    private Outcome enlist(long number, byte[] manager) {
+    private CommandOutcome enlist(long number, byte[] manager) {
         return apply(origin().asks(n -> new Request.Enlist(n, number, 5, manager)));
     }
 
     private void join(long number) {
-        assertThat(enlist(number, MANAGER)).isEqualTo(new Outcome.Blocked());
+        assertThat(enlist(number, MANAGER)).isEqualTo(new CommandOutcome.Blocked());
         done(new TwoPhaseCommitCommand.ManagerIs(number, "m"));
         done(new TwoPhaseCommitCommand.Joined(number));
         effects();
         completed.clear();
     }
 
-    private Outcome prepare(boolean commit) {
+    private CommandOutcome prepare(boolean commit) {
         return apply(new TwoPhaseCommitCommand.PrepareForeign("m", 5, commit));
     }
 
     @Test
     void enlist_isAnsweredWhenTheManagerWasJoined() {
-        assertThat(enlist(SHARED, MANAGER)).isEqualTo(new Outcome.Blocked());
+        assertThat(enlist(SHARED, MANAGER)).isEqualTo(new CommandOutcome.Blocked());
         assertThat(effects()).containsExactly(new TransactionEffect.Identify(SHARED, MANAGER));
         assertThat(retold()).containsExactly(new TransactionEffect.Identify(SHARED, MANAGER));
         done(new TwoPhaseCommitCommand.ManagerIs(SHARED, "m"));
@@ -46,33 +46,33 @@ class ForeignTransactionTest extends TransactionScenario {
         assertThat(retold()).containsExactly(join);
         assertThat(completed).isEmpty();
         done(new TwoPhaseCommitCommand.Joined(SHARED));
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Enlisted(SHARED));
+        assertThat(completed).containsExactly(sequence + ":" + new CommandOutcome.Enlisted(SHARED));
         assertThat(retold()).isEmpty();
-        assertThat(enlist(SHARED + 1, MANAGER.clone())).isEqualTo(new Outcome.Enlisted(SHARED));
+        assertThat(enlist(SHARED + 1, MANAGER.clone())).isEqualTo(new CommandOutcome.Enlisted(SHARED));
     }
 
     @Test
     void enlist_inAnotherForm_isTheSameTransaction() {
         join(SHARED);
         session = open(2, 20_000);
-        assertThat(enlist(SHARED + 1, bytes("the manager in other bytes"))).isEqualTo(new Outcome.Blocked());
+        assertThat(enlist(SHARED + 1, bytes("the manager in other bytes"))).isEqualTo(new CommandOutcome.Blocked());
         done(new TwoPhaseCommitCommand.ManagerIs(SHARED + 1, "m"));
-        assertThat(completed).containsExactly(sequence + ":" + new Outcome.Enlisted(SHARED));
+        assertThat(completed).containsExactly(sequence + ":" + new CommandOutcome.Enlisted(SHARED));
         assertThat(engine.state().transactions().size()).isEqualTo(1);
     }
 
     @Test
     void enlist_twoFormsAtOnce_joinOnce() {
-        assertThat(enlist(SHARED, MANAGER)).isEqualTo(new Outcome.Blocked());
-        assertThat(enlist(SHARED + 1, bytes("other"))).isEqualTo(new Outcome.Blocked());
-        assertThat(enlist(SHARED + 2, MANAGER)).isEqualTo(new Outcome.Blocked());
+        assertThat(enlist(SHARED, MANAGER)).isEqualTo(new CommandOutcome.Blocked());
+        assertThat(enlist(SHARED + 1, bytes("other"))).isEqualTo(new CommandOutcome.Blocked());
+        assertThat(enlist(SHARED + 2, MANAGER)).isEqualTo(new CommandOutcome.Blocked());
         done(new TwoPhaseCommitCommand.ManagerIs(SHARED + 1, "m"));
         done(new TwoPhaseCommitCommand.ManagerIs(SHARED, "m"));
         assertThat(effects())
                 .filteredOn(TransactionEffect.Join.class::isInstance)
                 .hasSize(1);
         done(new TwoPhaseCommitCommand.Joined(SHARED + 1));
-        assertThat(completed).hasSize(3).allMatch(text -> text.endsWith("" + new Outcome.Enlisted(SHARED + 1)));
+        assertThat(completed).hasSize(3).allMatch(text -> text.endsWith("" + new CommandOutcome.Enlisted(SHARED + 1)));
     }
 
     @Test
@@ -99,7 +99,7 @@ class ForeignTransactionTest extends TransactionScenario {
         join(SHARED);
         readUnder(SHARED);
         assertThat(takeUnder(0)).isEqualTo("nothing");
-        assertThat(prepare(false)).isEqualTo(new Outcome.Promised(Vote.NOT_CHANGED));
+        assertThat(prepare(false)).isEqualTo(new CommandOutcome.Promised(Vote.NOT_CHANGED));
         assertThat(takeUnder(0)).isEqualTo("x,y");
         refused(new TwoPhaseCommitCommand.PrepareForeign("m", 5, false), Refusal.UNKNOWN_TRANSACTION);
     }
@@ -111,13 +111,13 @@ class ForeignTransactionTest extends TransactionScenario {
         takeUnder(SHARED);
         writeUnder(SHARED, "z", "z");
         blocked(MatchKind.TAKE, SHARED, 0, sub, null, null, null);
-        assertThat(prepare(false)).isEqualTo(new Outcome.Promised(Vote.PREPARED));
+        assertThat(prepare(false)).isEqualTo(new CommandOutcome.Promised(Vote.PREPARED));
         assertThat(completed).hasSize(1).first().asString().contains("UNKNOWN_TRANSACTION");
-        assertThat(prepare(false)).isEqualTo(new Outcome.Promised(Vote.PREPARED));
+        assertThat(prepare(false)).isEqualTo(new CommandOutcome.Promised(Vote.PREPARED));
         refused(
                 origin().asks(n -> new Request.Write(n, SHARED, entry(1, base, "a", "b"))),
                 Refusal.UNKNOWN_TRANSACTION);
-        assertThat(enlist(SHARED + 1, MANAGER)).isInstanceOf(Outcome.Refused.class);
+        assertThat(enlist(SHARED + 1, MANAGER)).isInstanceOf(CommandOutcome.Refused.class);
         assertThat(readUnder(0)).isEqualTo("nothing");
         done(new TwoPhaseCommitCommand.EndForeign("m", 5, true));
         assertThat(takeUnder(0)).isEqualTo("z,z");
@@ -140,7 +140,7 @@ class ForeignTransactionTest extends TransactionScenario {
         join(SHARED);
         writeUnder(SHARED, "x", "y");
         refused(new TwoPhaseCommitCommand.EndForeign("m", 5, true), Refusal.UNKNOWN_TRANSACTION);
-        assertThat(prepare(true)).isEqualTo(new Outcome.Promised(Vote.COMMITTED));
+        assertThat(prepare(true)).isEqualTo(new CommandOutcome.Promised(Vote.COMMITTED));
         assertThat(takeUnder(0)).isEqualTo("x,y");
     }
 

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.session.BlockedLockRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapReference;
@@ -21,7 +21,7 @@ import org.gridspace.vocabulary.heap.HeapReference;
 record HeapInvariants(SpaceState state) {
     void check() {
         long sum = 0;
-        for (SharedHeap heap : state.heaps().all()) {
+        for (HeapState heap : state.heaps().all()) {
             sum += heap.nodes().weight() + heap.collector().holders().weight();
             require(heap.expiresAtMillis() > state.context().nowMillis(), "a heap is over");
             require(state.heaps().get(heap.id()) == heap, "a heap without its number");
@@ -32,7 +32,7 @@ record HeapInvariants(SpaceState state) {
         require(sum == state.heaps().weight(), "all heaps count %d", sum);
     }
 
-    private void nodes(SharedHeap heap) {
+    private void nodes(HeapState heap) {
         Map<Long, Integer> referring = new HashMap<>();
         Set<Long> seen = new HashSet<>();
         long[] weight = {0};
@@ -49,7 +49,7 @@ record HeapInvariants(SpaceState state) {
             node.bound().forEach((slot, session) -> {
                 var slots = heap.boundTo(session);
                 require(
-                        slots != null && slots.contains(new SharedHeap.SlotAddress(node.number(), slot)),
+                        slots != null && slots.contains(new HeapState.SlotAddress(node.number(), slot)),
                         "nobody knows of a bound slot");
                 require(state.sessions().get((long) session) != null, "a slot belongs to nobody");
                 bound[0]++;
@@ -100,7 +100,7 @@ record HeapInvariants(SpaceState state) {
         }
     }
 
-    private void monitors(SharedHeap heap) {
+    private void monitors(HeapState heap) {
         for (NamedLock monitor : heap.monitors().all()) {
             require(!monitor.isUnused(), "a monitor that nobody wants is known");
             require(
@@ -108,7 +108,7 @@ record HeapInvariants(SpaceState state) {
                     "somebody waits for a free monitor");
             LockOwnership hold = monitor.holder();
             if (hold != null) {
-                Session session = hold.session();
+                SessionState session = hold.session();
                 require(session != null && state.sessions().get(session.number()) == session, "its holder has ended");
                 require(session.monitors().get(hold.token()) == hold, "a session forgot its monitor");
                 boolean recalled = session.recalls().get(hold.token()) == hold;
@@ -120,7 +120,7 @@ record HeapInvariants(SpaceState state) {
         }
     }
 
-    private void waits(SharedHeap heap) {
+    private void waits(HeapState heap) {
         for (BlockedLockRequest wait : heap.waits().values()) {
             HeapWaitParameters demand = wait.demand();
             require(state.locks().waitOf(wait.order()) == wait && demand != null, "a stray wait");

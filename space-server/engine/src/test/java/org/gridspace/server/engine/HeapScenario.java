@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
@@ -30,7 +30,7 @@ abstract class HeapScenario extends EngineScenario {
     static final HeapStep.Wait NOTHING = new HeapStep.Nothing();
 
     /** Outcomes of blocked requests that have completed, by request number. */
-    final TreeMap<Long, Outcome> later = new TreeMap<>();
+    final TreeMap<Long, CommandOutcome> later = new TreeMap<>();
 
     long b;
     long c;
@@ -55,7 +55,7 @@ abstract class HeapScenario extends EngineScenario {
     }
 
     @Override
-    Outcome apply(Command command) {
+    CommandOutcome apply(Command command) {
         return engine.apply(command, now, (request, outcome) -> later.put(request.sequence(), outcome));
     }
 
@@ -163,9 +163,9 @@ abstract class HeapScenario extends EngineScenario {
         return news(apply(command));
     }
 
-    static HeapNews news(Outcome outcome) {
-        assertThat(outcome).isInstanceOf(Outcome.Synced.class);
-        return ((Outcome.Synced) outcome).news();
+    static HeapNews news(CommandOutcome outcome) {
+        assertThat(outcome).isInstanceOf(CommandOutcome.Synced.class);
+        return ((CommandOutcome.Synced) outcome).news();
     }
 
     /** Returns the reply with which a blocked request has since completed. */
@@ -175,17 +175,17 @@ abstract class HeapScenario extends EngineScenario {
 
     /** Applies a request that must block, and returns its number. */
     long blocked(Command command) {
-        assertThat(apply(command)).isEqualTo(new Outcome.Blocked());
+        assertThat(apply(command)).isEqualTo(new CommandOutcome.Blocked());
         return sequence;
     }
 
-    Outcome.Refused refused(Command command, Refusal reason) {
+    CommandOutcome.Refused refused(Command command, Refusal reason) {
         byte[] before = Images.of(engine);
-        Outcome outcome = apply(command);
-        assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused) outcome).reason()).isEqualTo(reason);
+        CommandOutcome outcome = apply(command);
+        assertThat(outcome).isInstanceOf(CommandOutcome.Refused.class);
+        assertThat(((CommandOutcome.Refused) outcome).reason()).isEqualTo(reason);
         assertThat(Images.of(engine)).as("nothing was done").isEqualTo(before);
-        return (Outcome.Refused) outcome;
+        return (CommandOutcome.Refused) outcome;
     }
 
     /** Formats a node of a reply: its ID, a symbol for the kind of update, and its slots. */

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -87,11 +87,11 @@ class HeldTakesTest extends EngineScenario {
 
     @Test
     void leaseCancelledWhileHeld_itDoesNotComeBack() {
-        long entry = ((Outcome.Written)
+        long entry = ((CommandOutcome.Written)
                         apply(origin().asks(n -> new Request.Write(n, 0, entry(FOREVER, base, "y", "1")))))
                 .entryId();
         assertThat(apply(origin().asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, entry - 1))))
-                .isEqualTo(new Outcome.Done());
+                .isEqualTo(new CommandOutcome.Done());
         now += 10_000;
         assertThat(take(base, "x", null)).isEqualTo("nothing");
     }
@@ -123,6 +123,6 @@ class HeldTakesTest extends EngineScenario {
             SpaceInvariants.check(each);
         }
         assertThat(restored.answerReadOnly(match(MatchKind.READ, 0, 0, 0, base, "x", null)))
-                .isEqualTo(new Outcome.NothingFound());
+                .isEqualTo(new CommandOutcome.NothingFound());
     }
 }

@@ -6,15 +6,15 @@ import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,9 +55,9 @@ class InheritedRegistrationsTest extends EngineScenario {
     }
 
     private long register(long transaction, long lease) {
-        Outcome outcome = apply(origin().asks(n ->
+        CommandOutcome outcome = apply(origin().asks(n ->
                 new Request.Register(n, transaction, EventKind.AVAILABLE, List.of(template(base, null, null)), lease)));
-        return ((Outcome.Registered) outcome).registration();
+        return ((CommandOutcome.Registered) outcome).registration();
     }
 
     private void endFirstSession() {
@@ -67,16 +67,16 @@ class InheritedRegistrationsTest extends EngineScenario {
 
     private List<Long> inherit(long heir, SessionId from, long eventsArrived) {
         session = heir;
-        Outcome outcome =
+        CommandOutcome outcome =
                 apply(origin().asks(n -> new Request.InheritRegistrations(n, from.high(), from.low(), eventsArrived)));
         List<Long> registrations = new ArrayList<>();
-        for (long each : ((Outcome.Inherited) outcome).registrations()) {
+        for (long each : ((CommandOutcome.Inherited) outcome).registrations()) {
             registrations.add(each);
         }
         return registrations;
     }
 
-    private Outcome renew(long lease) {
+    private CommandOutcome renew(long lease) {
         return apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.REGISTRATION, registration, lease)));
     }
 
@@ -119,7 +119,7 @@ class InheritedRegistrationsTest extends EngineScenario {
                 .asks(n -> new Request.InheritRegistrations(n, FIRST.high(), FIRST.low(), 0));
         assertThat(apply(again))
                 .isInstanceOfSatisfying(
-                        Outcome.Inherited.class,
+                        CommandOutcome.Inherited.class,
                         outcome -> assertThat(outcome.registrations()).containsExactly(registration));
         assertThat(told()).isEmpty();
     }
@@ -128,7 +128,7 @@ class InheritedRegistrationsTest extends EngineScenario {
     void sessionClosed_endsItsRegistrations() {
         apply(new IdempotentCommand.CloseSession(listener));
         assertThat(inherit(open(3, FOREVER), FIRST, 0)).isEmpty();
-        assertThat(renew(FOREVER)).isInstanceOf(Outcome.Refused.class);
+        assertThat(renew(FOREVER)).isInstanceOf(CommandOutcome.Refused.class);
     }
 
     @Test
@@ -143,7 +143,7 @@ class InheritedRegistrationsTest extends EngineScenario {
     void nobodyHeardOfForADay_itGoes() {
         endFirstSession();
         now += DAY - 1;
-        assertThat(renew(FOREVER)).isEqualTo(new Outcome.Granted(now + DAY));
+        assertThat(renew(FOREVER)).isEqualTo(new CommandOutcome.Granted(now + DAY));
         now += DAY - 1;
         apply(new ServiceCommand.Tick());
         assertThat(engine.state().registrations().grants().size()).isEqualTo(1);
@@ -157,7 +157,7 @@ class InheritedRegistrationsTest extends EngineScenario {
         endFirstSession();
         inherit(open(3, FOREVER), FIRST, 0);
         now += 2 * DAY;
-        assertThat(renew(5)).isEqualTo(new Outcome.Granted(now + 5));
+        assertThat(renew(5)).isEqualTo(new CommandOutcome.Granted(now + 5));
     }
 
     @Test
@@ -195,7 +195,7 @@ class InheritedRegistrationsTest extends EngineScenario {
         var wanted = new ArrayList<Long>();
         engine.apply(new ServiceCommand.Tick(), now, new Completions() {
             @Override
-            public void completed(Command.Origin request, Outcome outcome) {}
+            public void completed(Command.Origin request, CommandOutcome outcome) {}
 
             @Override
             public void adopt(Adoption adoption) {
@@ -212,7 +212,7 @@ class InheritedRegistrationsTest extends EngineScenario {
     void belowLevel2_registrationsEndWithTheirSession() {
         var old = new SpaceEngine(7);
         old.apply(new ServiceCommand.OpenSession(FIRST, 10), 0, (request, outcome) -> {});
-        var nothing = new Template(0, new byte[0]);
+        var nothing = new EncodedTemplate(0, new byte[0]);
         old.apply(
                 new Command.Origin(1, 1)
                         .asks(n -> new Request.Register(n, 0, EventKind.WRITTEN, List.of(nothing), FOREVER)),

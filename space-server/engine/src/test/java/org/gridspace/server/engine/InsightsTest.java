@@ -8,15 +8,15 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.InspectionTask;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -129,14 +129,14 @@ class InsightsTest extends EngineScenario {
     private long writeAndClaim(String text) {
         writeTexts(base, text, "1");
         var retry = new RetryPolicy(1, 0, 0);
-        var claimed = (Outcome.Attempted)
+        var claimed = (CommandOutcome.Attempted)
                 apply(origin().asks(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0)));
         return claimed.entries().get(0).transaction();
     }
 
     private void release(long claim, ClaimRequest.Release.Kind kind, long delayMillis) {
         assertThat(apply(origin().asks(n -> new ClaimRequest.Release(n, claim, kind, delayMillis, "no stock"))))
-                .isEqualTo(new Outcome.Done());
+                .isEqualTo(new CommandOutcome.Done());
     }
 
     @Test
@@ -339,9 +339,9 @@ class InsightsTest extends EngineScenario {
     void waitCutShort_findsNothing() {
         blocked(MatchKind.TAKE, 0, 0, base, "x", null);
         long waiting = sequence;
-        assertThat(apply(new IdempotentCommand.CutShort(session, true, 1))).isEqualTo(new Outcome.Done());
+        assertThat(apply(new IdempotentCommand.CutShort(session, true, 1))).isEqualTo(new CommandOutcome.Done());
         assertThat(completed).containsExactly(waiting + ":nothing");
-        assertThat(apply(new IdempotentCommand.CutShort(session, true, 1))).isInstanceOf(Outcome.Refused.class);
+        assertThat(apply(new IdempotentCommand.CutShort(session, true, 1))).isInstanceOf(CommandOutcome.Refused.class);
     }
 
     @Test
@@ -351,7 +351,7 @@ class InsightsTest extends EngineScenario {
         take(MatchKind.TAKE, transaction, base, "x", null);
         long other = open(2, 10_000);
         assertThat(apply(new IdempotentCommand.CutShort(other, false, transaction)))
-                .isEqualTo(new Outcome.Done());
+                .isEqualTo(new CommandOutcome.Done());
         assertThat(take(base, "x", null)).isEqualTo("x,1");
     }
 
@@ -402,6 +402,6 @@ class InsightsTest extends EngineScenario {
                 .isEmpty();
         assertThat(ask(new Question.Inspect(1), Answer.Page.class).rows().get(0).cells())
                 .last()
-                .isEqualTo(Cell.NULL);
+                .isEqualTo(FieldPreview.NULL);
     }
 }

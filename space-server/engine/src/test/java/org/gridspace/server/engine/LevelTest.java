@@ -3,9 +3,9 @@ package org.gridspace.server.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LevelTest {
     private final SpaceEngine engine = new SpaceEngine(1);
 
-    private Outcome raise(int level) {
+    private CommandOutcome raise(int level) {
         return engine.apply(new ServiceCommand.RaiseLevel(level), 1_000, (request, outcome) -> {});
     }
 
@@ -24,7 +24,7 @@ class LevelTest {
 
     @Test
     void raise_lifts_andNothingLowersAgain() throws Exception {
-        assertThat(raise(FeatureLevel.NEWEST)).isEqualTo(new Outcome.Done());
+        assertThat(raise(FeatureLevel.NEWEST)).isEqualTo(new CommandOutcome.Done());
         raise(2);
         assertThat(engine.level()).isEqualTo(FeatureLevel.NEWEST);
         assertThat(Images.restore(Images.of(engine), new FieldHash(2), EngineLimits.DEFAULT)

@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandCodec;
 import org.gridspace.testkit.PreviousRelease;
@@ -132,11 +132,11 @@ class PreviousReleaseIT {
             if (!hasEncoding(command)) {
                 return;
             }
-            Outcome outcome = reference.apply(command, moment, (request, completed) -> {});
+            CommandOutcome outcome = reference.apply(command, moment, (request, completed) -> {});
             pair.apply(command, moment);
             if (command instanceof Command.OfSession asked
                     && asked.request() instanceof ClaimRequest.Release
-                    && outcome instanceof Outcome.Done) {
+                    && outcome instanceof CommandOutcome.Done) {
                 pair.releases++;
             }
         };

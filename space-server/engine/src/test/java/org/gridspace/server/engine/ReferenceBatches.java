@@ -10,7 +10,7 @@ import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Waiting;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Operation;
@@ -25,7 +25,7 @@ final class ReferenceBatches {
         this.space = space;
     }
 
-    Outcome perform(Operation request, Client client) {
+    CommandOutcome perform(Operation request, Client client) {
         if (request instanceof Request.WriteBatch write) {
             return write(write, client);
         } else if (request instanceof Request.TakeBatch take) {
@@ -41,8 +41,8 @@ final class ReferenceBatches {
         throw new AssertionError(request);
     }
 
-    private Outcome write(Request.WriteBatch write, Client client) {
-        Outcome refusal = space.templates.refusalOfAll(write.entries());
+    private CommandOutcome write(Request.WriteBatch write, Client client) {
+        CommandOutcome refusal = space.templates.refusalOfAll(write.entries());
         if (refusal != null || write.entries().isEmpty()) {
             return refusal != null ? refusal : refused(Refusal.BAD_REQUEST);
         }
@@ -54,16 +54,16 @@ final class ReferenceBatches {
         return kept(
                 client,
                 write,
-                new Outcome.WrittenBatch(
+                new CommandOutcome.WrittenBatch(
                         written.stream().mapToLong(item -> item.id).toArray(),
                         written.stream().mapToLong(item -> item.end).toArray()));
     }
 
-    private Outcome take(Request.TakeBatch take, Client client) {
+    private CommandOutcome take(Request.TakeBatch take, Client client) {
         if (take.timeoutMillis() < 0 || take.maxEntries() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }
-        Outcome refusal = space.templates.refusalOf(take.templates());
+        CommandOutcome refusal = space.templates.refusalOf(take.templates());
         if (refusal != null) {
             return refusal;
         }
@@ -72,11 +72,11 @@ final class ReferenceBatches {
             return refused(Refusal.UNKNOWN_TRANSACTION);
         }
         var wait = new Waiting(take, client, deal);
-        Outcome outcome = takeNow(wait);
+        CommandOutcome outcome = takeNow(wait);
         if (outcome != null) {
             return outcome;
         }
-        return take.timeoutMillis() == 0 ? new Outcome.NothingFound() : space.block(wait, take.timeoutMillis());
+        return take.timeoutMillis() == 0 ? new CommandOutcome.NothingFound() : space.block(wait, take.timeoutMillis());
     }
 
     /**
@@ -84,7 +84,7 @@ final class ReferenceBatches {
      * full. Returns null if nothing matches.
      */
     @Nullable
-    Outcome takeNow(Waiting wait) {
+    CommandOutcome takeNow(Waiting wait) {
         Item next;
         while ((next = next(wait)) != null && space.templates.hasRoom(wait.gathered, wait.most, next)) {
             space.takeOut(wait, next);
@@ -100,8 +100,8 @@ final class ReferenceBatches {
                 .orElse(null);
     }
 
-    Outcome deliver(Waiting wait) {
-        var found = new Outcome.FoundBatch(
+    CommandOutcome deliver(Waiting wait) {
+        var found = new CommandOutcome.FoundBatch(
                 wait.gathered.stream().map(ReferenceTemplates::found).toList());
         long[] backUntil = wait.deal != null
                 ? new long[0]
@@ -110,11 +110,11 @@ final class ReferenceBatches {
         return found;
     }
 
-    private Outcome open(Request.OpenContents open, Client client) {
+    private CommandOutcome open(Request.OpenContents open, Client client) {
         if (open.leaseMillis() <= 0 || open.maxEntries() <= 0 || open.count() < 0) {
             return refused(Refusal.BAD_REQUEST);
         }
-        Outcome refusal = space.templates.refusalOf(open.templates());
+        CommandOutcome refusal = space.templates.refusalOf(open.templates());
         if (refusal != null) {
             return refusal;
         }
@@ -123,16 +123,16 @@ final class ReferenceBatches {
             return refused(Refusal.UNKNOWN_TRANSACTION);
         }
         long end = space.later(open.leaseMillis());
-        Outcome outcome = space.contents.open(open, client, deal, space.lastItem, end);
-        boolean keeps = outcome instanceof Outcome.ContentsPage page && page.contents() != 0;
+        CommandOutcome outcome = space.contents.open(open, client, deal, space.lastItem, end);
+        boolean keeps = outcome instanceof CommandOutcome.ContentsPage page && page.contents() != 0;
         return keeps ? kept(client, open, outcome) : outcome;
     }
 
-    private Outcome register(Request.Register register, Client client) {
+    private CommandOutcome register(Request.Register register, Client client) {
         if (register.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }
-        Outcome refusal = space.templates.refusalOf(register.templates());
+        CommandOutcome refusal = space.templates.refusalOf(register.templates());
         if (refusal != null) {
             return refusal;
         }
@@ -140,15 +140,15 @@ final class ReferenceBatches {
         if (register.transaction() != 0 && deal == null) {
             return refused(Refusal.UNKNOWN_TRANSACTION);
         }
-        Outcome outcome = space.events.register(register, client, deal, space.later(register.leaseMillis()));
-        return outcome instanceof Outcome.Registered ? kept(client, register, outcome) : outcome;
+        CommandOutcome outcome = space.events.register(register, client, deal, space.later(register.leaseMillis()));
+        return outcome instanceof CommandOutcome.Registered ? kept(client, register, outcome) : outcome;
     }
 
     /** Returns the entries in an outcome. */
-    static List<FoundEntry> entries(Outcome outcome) {
-        if (outcome instanceof Outcome.Found found) {
+    static List<FoundEntry> entries(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Found found) {
             return List.of(new FoundEntry(found.entryId(), found.typeId(), found.fields()));
         }
-        return ((Outcome.FoundBatch) outcome).entries();
+        return ((CommandOutcome.FoundBatch) outcome).entries();
     }
 }

@@ -21,13 +21,13 @@ import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Waiting;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClaimRequest.Release.Kind;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ final class ReferenceClaims {
         this.space = space;
     }
 
-    Outcome perform(ClaimRequest request, Client client) {
+    CommandOutcome perform(ClaimRequest request, Client client) {
         if (request instanceof ClaimRequest.Claim claim) {
             return claim(claim, client);
         } else if (request instanceof ClaimRequest.Release release) {
@@ -72,8 +72,8 @@ final class ReferenceClaims {
                 : revive((ClaimRequest.Revive) request, client);
     }
 
-    private Outcome claim(ClaimRequest.Claim claim, Client client) {
-        Outcome refusal = space.templates.refusalOf(List.of(claim.template()));
+    private CommandOutcome claim(ClaimRequest.Claim claim, Client client) {
+        CommandOutcome refusal = space.templates.refusalOf(List.of(claim.template()));
         RetryPolicy retry = claim.retry();
         if (refusal != null) {
             return refusal;
@@ -87,16 +87,18 @@ final class ReferenceClaims {
             return refused(Refusal.LIMIT);
         }
         var wait = new Waiting(claim, client);
-        Outcome outcome = claimNow(wait, claim);
+        CommandOutcome outcome = claimNow(wait, claim);
         if (outcome != null) {
             return outcome;
         }
-        return claim.timeoutMillis() == 0 ? new Outcome.NothingFound() : space.block(wait, claim.timeoutMillis());
+        return claim.timeoutMillis() == 0
+                ? new CommandOutcome.NothingFound()
+                : space.block(wait, claim.timeoutMillis());
     }
 
     /** Claims what is available now. Returns null if that is nothing. */
     @Nullable
-    Outcome claimNow(Waiting wait, ClaimRequest.Claim claim) {
+    CommandOutcome claimNow(Waiting wait, ClaimRequest.Claim claim) {
         var items = new ArrayList<Item>();
         var claimed = new ArrayList<AttemptedEntry>();
         Item next;
@@ -115,7 +117,7 @@ final class ReferenceClaims {
             String reason = space.takes.level() < 7 || next.failures == 0 ? "" : AttemptedEntry.startOf(next.reason);
             claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, reason));
         }
-        return claimed.isEmpty() ? null : kept(wait.client, claim, new Outcome.Attempted(claimed));
+        return claimed.isEmpty() ? null : kept(wait.client, claim, new CommandOutcome.Attempted(claimed));
     }
 
     private boolean mayClaimAhead(List<Item> before, Item item) {
@@ -196,7 +198,7 @@ final class ReferenceClaims {
         }
     }
 
-    private Outcome release(ClaimRequest.Release release, Client client) {
+    private CommandOutcome release(ClaimRequest.Release release, Client client) {
         Deal deal = space.deal(client, release.transaction());
         if (deal == null || deal.claimed == 0) {
             return refused(Refusal.UNKNOWN_TRANSACTION);
@@ -205,18 +207,18 @@ final class ReferenceClaims {
         }
         decide(deal, release.kind(), release.delayMillis(), release.reason());
         space.transactions.undo(deal);
-        return kept(client, release, new Outcome.Done());
+        return kept(client, release, new CommandOutcome.Done());
     }
 
     /** Aborts a transaction of a session on behalf of an administrator. */
-    Outcome cutShort(long transaction) {
+    CommandOutcome cutShort(long transaction) {
         Deal deal = space.deals.get(transaction);
         if (deal == null) {
             return refused(Refusal.BAD_REQUEST);
         }
         fail(deal, "an administrator has aborted its claim");
         space.transactions.undo(deal);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     void failAll(Client client) {
@@ -283,8 +285,8 @@ final class ReferenceClaims {
                 .forEach(item -> item.due = space.now());
     }
 
-    private Outcome endDelay(ClaimRequest.EndDelay end, Client client) {
-        Outcome refusal = space.templates.refusalOf(List.of(end.template()));
+    private CommandOutcome endDelay(ClaimRequest.EndDelay end, Client client) {
+        CommandOutcome refusal = space.templates.refusalOf(List.of(end.template()));
         if (refusal != null) {
             return refusal;
         }
@@ -307,7 +309,8 @@ final class ReferenceClaims {
         return kept(
                 client,
                 end,
-                new Outcome.Committed(chosen.stream().mapToLong(item -> item.id).toArray()));
+                new CommandOutcome.Committed(
+                        chosen.stream().mapToLong(item -> item.id).toArray()));
     }
 
     void setAside(Item item, long due) {
@@ -316,8 +319,8 @@ final class ReferenceClaims {
         absent.put(item.id, space.items.remove(item.id));
     }
 
-    private Outcome writeAfter(ClaimRequest.WriteAfter write, Client client) {
-        Outcome refusal = space.templates.refusalOfAll(List.of(write.entry()));
+    private CommandOutcome writeAfter(ClaimRequest.WriteAfter write, Client client) {
+        CommandOutcome refusal = space.templates.refusalOfAll(List.of(write.entry()));
         if (refusal != null) {
             return refusal;
         }
@@ -330,17 +333,17 @@ final class ReferenceClaims {
             item.end = Math.min(item.end, Long.MAX_VALUE - write.delayMillis()) + write.delayMillis();
             setAside(item, space.later(write.delayMillis()));
         }
-        return kept(client, write, new Outcome.Written(item.id, item.end));
+        return kept(client, write, new CommandOutcome.Written(item.id, item.end));
     }
 
-    private Outcome replace(ClaimRequest.Replace replace, Client client) {
+    private CommandOutcome replace(ClaimRequest.Replace replace, Client client) {
         Item old = absent.getOrDefault(replace.entryId(), space.items.get(replace.entryId()));
         if (old == null || !absent.containsKey(old.id) && !ReferenceSpace.isFree(old, true, null)) {
-            return kept(client, replace, new Outcome.Committed(new long[0]));
+            return kept(client, replace, new CommandOutcome.Committed(new long[0]));
         }
         long lease = old.end == Long.MAX_VALUE ? old.end : old.end - space.now();
         var entry = new NewEntry(old.type, replace.fields(), lease);
-        Outcome refusal = space.templates.refusalOfAll(List.of(entry));
+        CommandOutcome refusal = space.templates.refusalOfAll(List.of(entry));
         if (refusal != null) {
             return refusal;
         }
@@ -365,11 +368,11 @@ final class ReferenceClaims {
             setAside(item, old.due);
             ids = new long[] {item.id};
         }
-        return kept(client, replace, new Outcome.Committed(ids));
+        return kept(client, replace, new CommandOutcome.Committed(ids));
     }
 
-    private Outcome listDead(ClaimRequest.ListDead list) {
-        Outcome refusal = space.templates.refusalOf(List.of(list.template()));
+    private CommandOutcome listDead(ClaimRequest.ListDead list) {
+        CommandOutcome refusal = space.templates.refusalOf(List.of(list.template()));
         if (refusal != null) {
             return refusal;
         }
@@ -377,13 +380,13 @@ final class ReferenceClaims {
         dead(list.template(), list.afterEntryId())
                 .takeWhile(item -> space.templates.hasRoom(page, RequestLimits.DEAD_ENTRIES, item))
                 .forEach(page::add);
-        return new Outcome.Attempted(page.stream()
+        return new CommandOutcome.Attempted(page.stream()
                 .map(item -> new AttemptedEntry(ReferenceTemplates.found(item), 0, item.failures, item.reason))
                 .toList());
     }
 
-    private Outcome revive(ClaimRequest.Revive revive, Client client) {
-        Outcome refusal = space.templates.refusalOf(List.of(revive.template()));
+    private CommandOutcome revive(ClaimRequest.Revive revive, Client client) {
+        CommandOutcome refusal = space.templates.refusalOf(List.of(revive.template()));
         if (refusal != null) {
             return refusal;
         }
@@ -401,10 +404,10 @@ final class ReferenceClaims {
             space.offerWhatIsFree();
         }
         long[] ids = chosen.stream().mapToLong(item -> item.id).toArray();
-        return kept(client, revive, new Outcome.Committed(ids));
+        return kept(client, revive, new CommandOutcome.Committed(ids));
     }
 
-    private Stream<Item> dead(Template template, long after) {
+    private Stream<Item> dead(EncodedTemplate template, long after) {
         return absent.tailMap(after, false).values().stream()
                 .filter(item -> item.due == DEAD && space.templates.matches(template, item));
     }
@@ -443,9 +446,9 @@ final class ReferenceClaims {
     }
 
     /** Returns claimed or dead entries as a batch of plain entries, and any other outcome unchanged. */
-    static Outcome withoutAttempts(Outcome outcome) {
-        return outcome instanceof Outcome.Attempted attempted
-                ? new Outcome.FoundBatch(
+    static CommandOutcome withoutAttempts(CommandOutcome outcome) {
+        return outcome instanceof CommandOutcome.Attempted attempted
+                ? new CommandOutcome.FoundBatch(
                         attempted.entries().stream().map(AttemptedEntry::entry).toList())
                 : outcome;
     }

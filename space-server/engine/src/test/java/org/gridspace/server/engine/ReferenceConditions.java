@@ -14,32 +14,32 @@ import org.gridspace.insight.Story;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 
 /** Implements the conditional writes of {@link ReferenceSpace}, and removing and counting. */
 record ReferenceConditions(ReferenceSpace space) {
-    Outcome perform(ClaimRequest request, Client client) {
+    CommandOutcome perform(ClaimRequest request, Client client) {
         if (request instanceof ClaimRequest.WriteIf write) {
             return writeIf(write, client);
         }
-        Template template = request instanceof ClaimRequest.Remove remove
+        EncodedTemplate template = request instanceof ClaimRequest.Remove remove
                 ? remove.template()
                 : ((ClaimRequest.Count) request).template();
-        Outcome refusal = space.templates.refusalOf(List.of(template));
+        CommandOutcome refusal = space.templates.refusalOf(List.of(template));
         if (refusal != null) {
             return refusal;
         }
         return request instanceof ClaimRequest.Remove remove
                 ? remove(remove, client)
-                : new Outcome.Counted(count(template));
+                : new CommandOutcome.Counted(count(template));
     }
 
-    private EntryCounts count(Template template) {
+    private EntryCounts count(EncodedTemplate template) {
         List<Item> present = matching(space.items, template)
                 .filter(item -> item.writer == null)
                 .toList();
@@ -50,11 +50,11 @@ record ReferenceConditions(ReferenceSpace space) {
         return new EntryCounts(present.size() - held, held, absent.size() - dead, dead);
     }
 
-    private Stream<Item> matching(Map<Long, Item> items, Template template) {
+    private Stream<Item> matching(Map<Long, Item> items, EncodedTemplate template) {
         return items.values().stream().filter(item -> space.templates.matches(template, item));
     }
 
-    private Outcome remove(ClaimRequest.Remove remove, Client client) {
+    private CommandOutcome remove(ClaimRequest.Remove remove, Client client) {
         long[] ids = Stream.concat(
                         matching(space.items, remove.template())
                                 .filter(item -> ReferenceSpace.isFree(item, true, null)),
@@ -68,12 +68,12 @@ record ReferenceConditions(ReferenceSpace space) {
             Item item = space.items.containsKey(id) ? space.items.remove(id) : space.claims.absent.remove(id);
             space.history.note(item, Story.Kind.REMOVED, client.number);
         }
-        return kept(client, remove, new Outcome.Committed(ids));
+        return kept(client, remove, new CommandOutcome.Committed(ids));
     }
 
-    private Outcome writeIf(ClaimRequest.WriteIf write, Client client) {
+    private CommandOutcome writeIf(ClaimRequest.WriteIf write, Client client) {
         for (ConditionalEntry each : write.entries()) {
-            Outcome refusal = space.templates.refusalOfAll(List.of(each.entry()));
+            CommandOutcome refusal = space.templates.refusalOfAll(List.of(each.entry()));
             for (ConditionalEntry.Unless unless : each.unless()) {
                 refusal = refusal == null ? space.templates.refusalOf(List.of(unless.template())) : refusal;
             }
@@ -99,7 +99,7 @@ record ReferenceConditions(ReferenceSpace space) {
             }
             ids = space.transactions.makeSo(deal, () -> addAll(write.entries(), delays), delay);
         }
-        return kept(client, write, new Outcome.Committed(ids));
+        return kept(client, write, new CommandOutcome.Committed(ids));
     }
 
     /** Adds the entries as ready ones, which every condition treats like delayed ones. */

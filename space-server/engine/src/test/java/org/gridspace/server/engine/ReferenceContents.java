@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ final class ReferenceContents {
     /** A match set. {@code had} maps each position to the number of entries that the reader had received there. */
     static final class Set {
         final long id;
-        final List<Template> templates;
+        final List<EncodedTemplate> templates;
         final Client client;
         final @Nullable Deal deal;
         final long upTo;
@@ -58,7 +58,7 @@ final class ReferenceContents {
                 .toList();
     }
 
-    Outcome open(Request.OpenContents open, Client client, @Nullable Deal deal, long upTo, long end) {
+    CommandOutcome open(Request.OpenContents open, Client client, @Nullable Deal deal, long upTo, long end) {
         long bytes = all.values().stream()
                 .mapToLong(set -> ReferenceTemplates.bytesOf(set.templates))
                 .sum();
@@ -66,21 +66,21 @@ final class ReferenceContents {
             return ReferenceSpace.refused(Refusal.LIMIT);
         }
         var set = new Set(++last, open, client, deal, upTo, end);
-        Outcome.ContentsPage page = page(set, 0, open.count());
+        CommandOutcome.ContentsPage page = page(set, 0, open.count());
         if (page.last()) {
-            return new Outcome.ContentsPage(0, end, true, page.entries());
+            return new CommandOutcome.ContentsPage(0, end, true, page.entries());
         }
         all.put(set.id, set);
         return page;
     }
 
-    Outcome read(Request.ReadContents read, Client client) {
+    CommandOutcome read(Request.ReadContents read, Client client) {
         Set set = all.get(read.contents());
         boolean usable = set != null && set.client == client;
         return usable ? page(set, read.afterEntryId(), read.count()) : ReferenceSpace.refused(Refusal.UNKNOWN_LEASE);
     }
 
-    private Outcome.ContentsPage page(Set set, long after, int count) {
+    private CommandOutcome.ContentsPage page(Set set, long after, int count) {
         long before = set.had.floorEntry(after).getValue();
         long rest = set.most - before;
         List<Item> entries = new ArrayList<>();
@@ -103,6 +103,6 @@ final class ReferenceContents {
         set.had.put(entries.isEmpty() ? after : entries.get(entries.size() - 1).id, before + entries.size());
         boolean isLast = !more || entries.size() >= rest;
         List<FoundEntry> found = entries.stream().map(ReferenceTemplates::found).toList();
-        return new Outcome.ContentsPage(set.id, set.end, isLast, found);
+        return new CommandOutcome.ContentsPage(set.id, set.end, isLast, found);
     }
 }

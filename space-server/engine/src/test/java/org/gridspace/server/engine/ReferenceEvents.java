@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions.Event;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;
@@ -71,7 +71,7 @@ final class ReferenceEvents {
         return all;
     }
 
-    Outcome register(Request.Register request, Client client, @Nullable Deal deal, long end) {
+    CommandOutcome register(Request.Register request, Client client, @Nullable Deal deal, long end) {
         long bytes = all.values().stream()
                 .mapToLong(one -> ReferenceTemplates.bytesOf(one.request.templates()))
                 .sum();
@@ -79,7 +79,7 @@ final class ReferenceEvents {
             return ReferenceSpace.refused(Refusal.LIMIT);
         }
         all.put(++last, new Listening(last, request, client, deal, end));
-        return new Outcome.Registered(last, 0, end);
+        return new CommandOutcome.Registered(last, 0, end);
     }
 
     /** Renews a registration's lease and returns its new expiration time. */

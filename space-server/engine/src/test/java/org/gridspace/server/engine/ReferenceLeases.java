@@ -8,14 +8,14 @@ import org.gridspace.insight.Story;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 
 /** Implements the requests of {@link ReferenceSpace} that renew and cancel leases. */
 record ReferenceLeases(ReferenceSpace space) {
-    Outcome renew(Request.RenewLease renew, Client client) {
+    CommandOutcome renew(Request.RenewLease renew, Client client) {
         if (renew.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -43,10 +43,10 @@ record ReferenceLeases(ReferenceSpace space) {
         } else {
             return refused(Refusal.UNKNOWN_LEASE);
         }
-        return new Outcome.Granted(end);
+        return new CommandOutcome.Granted(end);
     }
 
-    Outcome cancel(Request.CancelLease cancel, Client client) {
+    CommandOutcome cancel(Request.CancelLease cancel, Client client) {
         if (cancel.kind() == LeaseKind.TRANSACTION) {
             return space.transactions.abort(cancel, cancel.id(), client);
         }
@@ -61,7 +61,7 @@ record ReferenceLeases(ReferenceSpace space) {
             space.takes.ended(items.get(cancel.id()));
         }
         boolean gone = leased.remove(cancel.id()) == null;
-        return gone ? refused(Refusal.UNKNOWN_LEASE) : kept(client, cancel, new Outcome.Done());
+        return gone ? refused(Refusal.UNKNOWN_LEASE) : kept(client, cancel, new CommandOutcome.Done());
     }
 
     private TreeMap<Long, Item> entriesWith(long id) {

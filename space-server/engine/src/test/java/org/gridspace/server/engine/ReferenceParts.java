@@ -6,14 +6,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.session.Transaction;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +106,7 @@ final class ReferenceParts {
      * An outcome stored by a session. For each entry in it, {@code backUntil} gives the time until which the entry is
      * put back if the session ends.
      */
-    record Kept(Outcome outcome, long... backUntil) {
+    record Kept(CommandOutcome outcome, long... backUntil) {
         /** Returns the entries to put back. */
         List<FoundEntry> taken() {
             return backUntil.length == 0 ? List.of() : ReferenceBatches.entries(outcome);
@@ -117,7 +117,7 @@ final class ReferenceParts {
     static final class Waiting {
         final Command.Origin origin;
         final MatchKind kind;
-        final List<Template> templates;
+        final List<EncodedTemplate> templates;
         final long hold;
         final long most; // 0 for a single-entry request
         final Client client;

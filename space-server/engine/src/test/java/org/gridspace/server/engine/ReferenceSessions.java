@@ -8,8 +8,8 @@ import java.util.Set;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.Refusal;
@@ -27,7 +27,7 @@ final class ReferenceSessions {
         this.space = space;
     }
 
-    Outcome apply(Command command) {
+    CommandOutcome apply(Command command) {
         if (command instanceof ServiceCommand.OpenSession open) {
             return open(open);
         } else if (command instanceof ServiceCommand.AttachSession attach) {
@@ -42,51 +42,51 @@ final class ReferenceSessions {
         } else if (command instanceof IdempotentCommand.DescribeType describe) {
             int id = describe.typeId();
             boolean known = id >= 0 && id < space.types.size();
-            return known ? new Outcome.TypeIs(space.types.get(id)) : refused(Refusal.UNKNOWN_TYPE);
+            return known ? new CommandOutcome.TypeIs(space.types.get(id)) : refused(Refusal.UNKNOWN_TYPE);
         } else if (command instanceof IdempotentCommand.TakeCensus) {
             return census();
         } else if (command instanceof IdempotentCommand.CutShort cut) {
             return space.claims.cutShort(cut.number());
         } else if (command instanceof ServiceCommand.RaiseLevel raise) {
             space.takes.rise(raise.level());
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         } else if (command instanceof ServiceCommand.Tick || command instanceof ServiceCommand.BeginTerm) {
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         }
         return ofClient(command);
     }
 
-    private Outcome ofClient(Command command) {
+    private CommandOutcome ofClient(Command command) {
         if (command instanceof IdempotentCommand.DetachSession detach && space.clients.containsKey(detach.session())) {
             Client client = space.clients.get(detach.session());
             if (client.attachment == detach.attachment()) {
                 space.takes.detach(client);
             }
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         } else if (command instanceof IdempotentCommand.RenewSession renew
                 && space.clients.containsKey(renew.session())) {
             space.renew(space.clients.get(renew.session()));
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         } else if (command instanceof IdempotentCommand.CloseSession close
                 && space.clients.containsKey(close.session())) {
             space.end(space.clients.get(close.session()), false);
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         } else if (command instanceof IdempotentCommand.AbandonSession abandon
                 && space.clients.containsKey(abandon.session())) {
             space.end(space.clients.get(abandon.session()), true);
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         } else if (command instanceof IdempotentCommand.Acknowledge ack && space.clients.containsKey(ack.session())) {
             acknowledge(space.clients.get(ack.session()), ack);
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         } else if (command instanceof IdempotentCommand.AcknowledgeEvents ack
                 && space.clients.containsKey(ack.session())) {
             space.events.acknowledge(space.clients.get(ack.session()), ack.upTo());
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         }
         return refused(Refusal.SESSION_ENDED);
     }
 
-    private Outcome open(ServiceCommand.OpenSession open) {
+    private CommandOutcome open(ServiceCommand.OpenSession open) {
         if (open.leaseMillis() <= 0) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -100,15 +100,15 @@ final class ReferenceSessions {
         var client = new Client(++lastNumber, open.id(), open.leaseMillis());
         space.renew(client);
         space.clients.put(client.number, client);
-        return new Outcome.SessionOpened(client.number, client.attachment, client.lease);
+        return new CommandOutcome.SessionOpened(client.number, client.attachment, client.lease);
     }
 
-    private Outcome attach(Client client) {
+    private CommandOutcome attach(Client client) {
         space.renew(client);
         client.attached = true;
         client.attachment++;
         space.events.tellAgain(client);
-        return new Outcome.SessionOpened(client.number, client.attachment, client.lease);
+        return new CommandOutcome.SessionOpened(client.number, client.attachment, client.lease);
     }
 
     private void acknowledge(Client client, IdempotentCommand.Acknowledge ack) {
@@ -129,26 +129,26 @@ final class ReferenceSessions {
         return numbers.stream().filter(number -> !numbers.contains(number - 1)).count();
     }
 
-    private Outcome define(EntryType type) {
+    private CommandOutcome define(EntryType type) {
         for (int depth = 0; depth <= type.levels().size(); depth++) {
             EntryType above = new EntryType(type.levels().subList(0, depth));
             if (!space.types.contains(above)) {
                 space.types.add(above);
             }
         }
-        return new Outcome.TypeDefined(space.types.indexOf(type));
+        return new CommandOutcome.TypeDefined(space.types.indexOf(type));
     }
 
-    private Outcome census() {
-        var counts = new ArrayList<Outcome.TypeCount>();
+    private CommandOutcome census() {
+        var counts = new ArrayList<CommandOutcome.TypeCount>();
         for (int type = 1; type < space.types.size(); type++) {
             int wanted = type;
             long count = space.items.values().stream()
                     .filter(item -> item.type == wanted && item.writer == null && item.taker == null)
                     .count();
-            counts.add(new Outcome.TypeCount(space.types.get(type), count));
+            counts.add(new CommandOutcome.TypeCount(space.types.get(type), count));
         }
-        return new Outcome.Census(counts);
+        return new CommandOutcome.Census(counts);
     }
 
     private @Nullable Client client(SessionId id) {

@@ -14,19 +14,19 @@ import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Kept;
 import org.gridspace.server.engine.ReferenceParts.Waiting;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
@@ -68,7 +68,7 @@ final class ReferenceSpace {
         this.templates = new ReferenceTemplates(types, limits, takes::level);
     }
 
-    Outcome apply(Command command, long nowMillis, Completions receiver) {
+    CommandOutcome apply(Command command, long nowMillis, Completions receiver) {
         now = Math.max(now, nowMillis);
         completions = receiver;
         history.actor = command.session();
@@ -78,7 +78,7 @@ final class ReferenceSpace {
         expire();
         claims.serveClaims();
         endThoseWithoutHope();
-        Outcome outcome = command instanceof Command.OfSession request
+        CommandOutcome outcome = command instanceof Command.OfSession request
                 ? numbered(request)
                 : command instanceof TwoPhaseCommitCommand found ? transactions.apply(found) : service.apply(command);
         claims.serveClaims();
@@ -194,7 +194,7 @@ final class ReferenceSpace {
         claims.releaseDue();
         for (Waiting wait : List.copyOf(waiting)) {
             if (wait.end <= now) {
-                end(wait, new Outcome.NothingFound());
+                end(wait, new CommandOutcome.NothingFound());
             }
         }
     }
@@ -203,12 +203,12 @@ final class ReferenceSpace {
     private void endThoseWithoutHope() {
         for (Waiting wait : List.copyOf(waiting)) {
             if (wait.kind.ifExists() && wait.isWanted() && !hasHope(wait)) {
-                end(wait, new Outcome.NothingFound());
+                end(wait, new CommandOutcome.NothingFound());
             }
         }
     }
 
-    private Outcome numbered(Command.OfSession command) {
+    private CommandOutcome numbered(Command.OfSession command) {
         Operation request = command.request();
         Client client = clients.get(command.session());
         if (client == null) {
@@ -228,7 +228,7 @@ final class ReferenceSpace {
                 wait.attachment = client.attachment;
                 retry(wait);
             }
-            return new Outcome.Blocked();
+            return new CommandOutcome.Blocked();
         }
         if (client.kept.containsKey(sequence)) {
             return client.kept.get(sequence).outcome();
@@ -253,7 +253,7 @@ final class ReferenceSpace {
         return open >= limits.receiptsASession() || bytes >= limits.receiptBytesASession();
     }
 
-    private Outcome perform(Operation request, Client client) {
+    private CommandOutcome perform(Operation request, Client client) {
         if (request instanceof Request.Match match) {
             return match(match, client);
         } else if (request instanceof Request.Write write) {
@@ -267,22 +267,22 @@ final class ReferenceSpace {
         } else if (request instanceof Request.Withdraw withdraw) {
             Waiting wait = waitOf(client, withdraw.matchSequence());
             if (wait != null) {
-                end(wait, new Outcome.Withdrawn());
+                end(wait, new CommandOutcome.Withdrawn());
             }
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         }
-        Outcome outcome = transactions.perform(request, client);
+        CommandOutcome outcome = transactions.perform(request, client);
         return outcome == null ? batches.perform(request, client) : outcome;
     }
 
-    private Outcome match(Request.Match match, Client client) {
-        Template template = match.template();
+    private CommandOutcome match(Request.Match match, Client client) {
+        EncodedTemplate template = match.template();
         boolean holds = match.holdMillis() > 0;
         boolean badHold = holds && (match.transaction() != 0 || !match.kind().takes());
         if (match.timeoutMillis() < 0 || match.holdMillis() < 0 || badHold) {
             return refused(Refusal.BAD_REQUEST);
         }
-        Outcome refusal = templates.refusalOf(List.of(template));
+        CommandOutcome refusal = templates.refusalOf(List.of(template));
         if (refusal != null) {
             return refusal;
         }
@@ -299,12 +299,12 @@ final class ReferenceSpace {
             return deliver(wait, item);
         }
         if (match.timeoutMillis() == 0 || match.kind().ifExists() && !hasHope(wait)) {
-            return new Outcome.NothingFound();
+            return new CommandOutcome.NothingFound();
         }
         return block(wait, match.timeoutMillis());
     }
 
-    Outcome block(Waiting wait, long timeout) {
+    CommandOutcome block(Waiting wait, long timeout) {
         long bytes = waiting.stream()
                 .mapToLong(other -> ReferenceTemplates.bytesOf(other.templates))
                 .sum();
@@ -313,11 +313,11 @@ final class ReferenceSpace {
         }
         wait.end = later(timeout);
         waiting.add(wait);
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
-    private Outcome write(Request.Write write, Client client) {
-        Outcome refusal = templates.refusalOfAll(List.of(write.entry()));
+    private CommandOutcome write(Request.Write write, Client client) {
+        CommandOutcome refusal = templates.refusalOfAll(List.of(write.entry()));
         Deal deal = deal(client, write.transaction());
         if (refusal != null) {
             return refusal;
@@ -326,7 +326,7 @@ final class ReferenceSpace {
             return refused(Refusal.UNKNOWN_TRANSACTION);
         }
         Item item = write(List.of(write.entry()), deal).get(0);
-        return kept(client, write, new Outcome.Written(item.id, item.end));
+        return kept(client, write, new CommandOutcome.Written(item.id, item.end));
     }
 
     List<Item> write(List<NewEntry> entries, @Nullable Deal deal) {
@@ -360,9 +360,9 @@ final class ReferenceSpace {
         offerWhatIsFree();
     }
 
-    void end(Waiting wait, Outcome outcome) {
+    void end(Waiting wait, CommandOutcome outcome) {
         waiting.remove(wait);
-        if (outcome instanceof Outcome.NothingFound || outcome instanceof Outcome.Withdrawn) {
+        if (outcome instanceof CommandOutcome.NothingFound || outcome instanceof CommandOutcome.Withdrawn) {
             wait.client.kept.put(wait.origin.sequence(), new Kept(outcome));
         }
         completions.completed(wait.origin, outcome);
@@ -439,7 +439,7 @@ final class ReferenceSpace {
     /** Retries a blocked request after its client has reconnected. */
     void retry(Waiting wait) {
         if (wait.most > 0) {
-            Outcome outcome = wait.claim == null ? batches.takeNow(wait) : claims.claimNow(wait, wait.claim);
+            CommandOutcome outcome = wait.claim == null ? batches.takeNow(wait) : claims.claimNow(wait, wait.claim);
             if (outcome != null) {
                 end(wait, outcome);
             }
@@ -449,7 +449,7 @@ final class ReferenceSpace {
         if (item != null) {
             satisfy(wait, item);
         } else if (wait.kind.ifExists() && !hasHope(wait)) {
-            end(wait, new Outcome.NothingFound());
+            end(wait, new CommandOutcome.NothingFound());
         }
     }
 
@@ -458,10 +458,10 @@ final class ReferenceSpace {
         completions.completed(wait.origin, deliver(wait, item));
     }
 
-    private Outcome deliver(Waiting wait, Item item) {
+    private CommandOutcome deliver(Waiting wait, Item item) {
         Deal deal = wait.hold > 0 ? newDeal(wait.client, wait.hold) : wait.deal;
         long held = wait.hold > 0 ? lastDeal : 0;
-        var found = new Outcome.Found(item.id, item.type, item.packed, held);
+        var found = new CommandOutcome.Found(item.id, item.type, item.packed, held);
         if (!wait.kind.takes()) {
             lock(item, deal);
             if (deal != null) {
@@ -499,7 +499,7 @@ final class ReferenceSpace {
 
     /** Returns the entry that a request would get with this template now, or null. */
     @Nullable
-    Item first(Waiting wait, Template template) {
+    Item first(Waiting wait, EncodedTemplate template) {
         return items.values().stream()
                 .filter(item -> templates.matches(template, item) && isFree(item, wait.kind.takes(), wait.deal))
                 .min(templates.order(template))
@@ -562,7 +562,7 @@ final class ReferenceSpace {
                 .orElse(null);
     }
 
-    static Outcome kept(Client client, Operation request, Outcome outcome) {
+    static CommandOutcome kept(Client client, Operation request, CommandOutcome outcome) {
         client.kept.put(request.sequence(), new Kept(outcome));
         return outcome;
     }
@@ -571,7 +571,7 @@ final class ReferenceSpace {
         client.end = later(client.lease);
     }
 
-    void complete(Command.Origin origin, Outcome outcome) {
+    void complete(Command.Origin origin, CommandOutcome outcome) {
         completions.completed(origin, outcome);
     }
 
@@ -591,7 +591,7 @@ final class ReferenceSpace {
         return millis > NEVER - now ? NEVER : now + millis;
     }
 
-    static Outcome refused(Refusal reason) {
-        return new Outcome.Refused(reason, "");
+    static CommandOutcome refused(Refusal reason) {
+        return new CommandOutcome.Refused(reason, "");
     }
 }

@@ -12,15 +12,15 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.ReferenceParts.Item;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /** Implements template matching and size accounting for {@link ReferenceSpace}. */
@@ -38,11 +38,11 @@ final class ReferenceTemplates {
         this.limits = limits;
     }
 
-    boolean matchesAny(List<Template> templates, Item item) {
+    boolean matchesAny(List<EncodedTemplate> templates, Item item) {
         return templates.stream().anyMatch(template -> matches(template, item));
     }
 
-    boolean matches(Template template, Item item) {
+    boolean matches(EncodedTemplate template, Item item) {
         byte[] @Nullable [] values = valuesFor(template, item);
         if (values == null) {
             return false;
@@ -59,10 +59,10 @@ final class ReferenceTemplates {
 
     /** Returns the value by which a matching entry belongs to a group, or null if it belongs to none. */
     @Nullable
-    String groupOf(Template template, int field, Item item) {
+    String groupOf(EncodedTemplate template, int field, Item item) {
         boolean isByValue = level.getAsInt() >= 8;
         int typeId = template.typeId() | (isByValue ? EntryType.ANY_WIDTH : 0);
-        byte[] value = valuesFor(new Template(typeId, template.fields()), item)[field];
+        byte[] value = valuesFor(new EncodedTemplate(typeId, template.fields()), item)[field];
         return value == null ? null : withoutOrdinal(isByValue ? WholeNumbers.widen(value) : value);
     }
 
@@ -72,12 +72,12 @@ final class ReferenceTemplates {
                 .toList();
     }
 
-    boolean canGroupBy(Template template, int field) {
+    boolean canGroupBy(EncodedTemplate template, int field) {
         return field < typeOf(template).fieldCount()
                 && template.conditions().stream().noneMatch(Condition::isOrder);
     }
 
-    EntryType typeOf(Template template) {
+    EntryType typeOf(EncodedTemplate template) {
         return types.get(template.typeId() % EntryType.ANY_WIDTH);
     }
 
@@ -85,7 +85,7 @@ final class ReferenceTemplates {
      * Returns an entry's values in the layout of the template's class, or null if the entry belongs to no version of
      * that class.
      */
-    private byte[] @Nullable [] valuesFor(Template template, Item item) {
+    private byte[] @Nullable [] valuesFor(EncodedTemplate template, Item item) {
         EntryType wanted = typeOf(template);
         EntryType its = types.get(item.type);
         if (its.isSubtypeOf(wanted)) {
@@ -114,12 +114,12 @@ final class ReferenceTemplates {
         return values.toArray(new byte[0][]);
     }
 
-    private static String keyOf(Template template, EntryType.Level owner, EntryType.Field field) {
+    private static String keyOf(EncodedTemplate template, EntryType.Level owner, EntryType.Field field) {
         boolean isNumber = hasAnyWidth(template) && WholeNumbers.widthOf(field.typeName()) != 0;
         return owner.className() + (isNumber ? field.name() : field);
     }
 
-    private static boolean hasAnyWidth(Template template) {
+    private static boolean hasAnyWidth(EncodedTemplate template) {
         return (template.typeId() & EntryType.ANY_WIDTH) != 0;
     }
 
@@ -176,7 +176,7 @@ final class ReferenceTemplates {
      * Returns the order of the entries that match a template: by the field of the first order or else of the first range
      * condition, if any, with null last, and then by age.
      */
-    Comparator<Item> order(Template template) {
+    Comparator<Item> order(EncodedTemplate template) {
         Comparator<Item> byAge = Comparator.comparingLong(item -> item.id);
         Comparator<byte[]> byBytes = Comparator.nullsLast(ReferenceTemplates::compare);
         return template.conditions().stream()
@@ -190,11 +190,11 @@ final class ReferenceTemplates {
 
     /** Returns the refusal for invalid templates, or null if they are valid. */
     @Nullable
-    Outcome refusalOf(List<Template> templates) {
+    CommandOutcome refusalOf(List<EncodedTemplate> templates) {
         if (templates.isEmpty()) {
             return ReferenceSpace.refused(Refusal.BAD_REQUEST);
         }
-        for (Template template : templates) {
+        for (EncodedTemplate template : templates) {
             if (template.typeId() < 0
                     || template.typeId() % EntryType.ANY_WIDTH >= types.size()
                     || hasAnyWidth(template) && level.getAsInt() < WholeNumbers.COMPARED_BY_VALUE_SINCE) {
@@ -212,7 +212,7 @@ final class ReferenceTemplates {
 
     /** Returns the refusal for entries that cannot be written, or null if they can. */
     @Nullable
-    Outcome refusalOfAll(List<NewEntry> entries) {
+    CommandOutcome refusalOfAll(List<NewEntry> entries) {
         if (entries.size() > limits.batchEntries()) {
             return ReferenceSpace.refused(Refusal.BAD_REQUEST);
         }
@@ -254,17 +254,17 @@ final class ReferenceTemplates {
     }
 
     /** Returns the size in bytes that is charged for a stored outcome. */
-    static long bytesOf(Outcome outcome) {
-        if (outcome instanceof Outcome.Found found) {
+    static long bytesOf(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Found found) {
             return found.fields().length;
-        } else if (outcome instanceof Outcome.Committed committed) {
+        } else if (outcome instanceof CommandOutcome.Committed committed) {
             return 8L * committed.entryIds().length;
-        } else if (outcome instanceof Outcome.WrittenBatch written) {
+        } else if (outcome instanceof CommandOutcome.WrittenBatch written) {
             return 16L * written.entryIds().length;
-        } else if (outcome instanceof Outcome.FoundBatch found) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch found) {
             return bytesOfEntries(found.entries());
         }
-        return outcome instanceof Outcome.ContentsPage page ? bytesOfEntries(page.entries()) : 0;
+        return outcome instanceof CommandOutcome.ContentsPage page ? bytesOfEntries(page.entries()) : 0;
     }
 
     private static long bytesOfEntries(List<FoundEntry> entries) {
@@ -275,9 +275,9 @@ final class ReferenceTemplates {
         return 32 + item.packed.length;
     }
 
-    static long bytesOf(List<Template> templates) {
+    static long bytesOf(List<EncodedTemplate> templates) {
         long bytes = 0;
-        for (Template template : templates) {
+        for (EncodedTemplate template : templates) {
             bytes += 200 + template.fields().length;
             for (Condition condition : template.conditions()) {
                 bytes += 64 + condition.value().length;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ final class ReferenceThrottles {
         this.space = space;
     }
 
-    Outcome perform(ClaimRequest.Throttle request, Client client) {
+    CommandOutcome perform(ClaimRequest.Throttle request, Client client) {
         if (request.claims() > 0 && request.periodMillis() == 0) {
             return refused(Refusal.BAD_REQUEST);
         }
@@ -61,7 +61,7 @@ final class ReferenceThrottles {
             case RETRY -> space.claims.endRetryDelays(request.className());
             case LIMIT -> buckets.compute(request.className(), (name, old) -> changed(old, request));
         }
-        return kept(client, request, new Outcome.Done());
+        return kept(client, request, new CommandOutcome.Done());
     }
 
     private @Nullable Bucket changed(@Nullable Bucket old, ClaimRequest.Throttle request) {

@@ -13,7 +13,7 @@ import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Waiting;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
@@ -71,7 +71,7 @@ final class ReferenceTransactions {
     }
 
     @Nullable
-    Outcome perform(Operation request, Client client) {
+    CommandOutcome perform(Operation request, Client client) {
         if (request instanceof Request.Commit commit) {
             return commit(commit, client);
         } else if (request instanceof Request.Abort abort) {
@@ -86,19 +86,19 @@ final class ReferenceTransactions {
         return voting.perform(request, client);
     }
 
-    private Outcome renewAll(RenewTransactions renew, Client client) {
-        List<Outcome> outcomes = new ArrayList<>();
+    private CommandOutcome renewAll(RenewTransactions renew, Client client) {
+        List<CommandOutcome> outcomes = new ArrayList<>();
         for (RenewTransactions.Renewal each : renew.renewals()) {
             var single = new Request.RenewLease(1, LeaseKind.TRANSACTION, each.transaction(), each.leaseMillis());
             outcomes.add(space.leases.renew(single, client));
         }
         return outcomes.stream()
-                .filter(Outcome.Refused.class::isInstance)
+                .filter(CommandOutcome.Refused.class::isInstance)
                 .findFirst()
-                .orElse(new Outcome.Done());
+                .orElse(new CommandOutcome.Done());
     }
 
-    private Outcome begin(Request.Begin begin, Client client) {
+    private CommandOutcome begin(Request.Begin begin, Client client) {
         long number = begin.transaction();
         if (begin.leaseMillis() <= 0 || number != 0 && !isFree(number)) {
             return refused(Refusal.BAD_REQUEST);
@@ -110,7 +110,7 @@ final class ReferenceTransactions {
                 ? space.newDeal(client, begin.leaseMillis())
                 : new Deal(number, null, begin.leaseMillis(), space.later(begin.leaseMillis()));
         space.deals.put(deal.id, deal);
-        return ReferenceSpace.kept(client, begin, new Outcome.Begun(deal.id, deal.end));
+        return ReferenceSpace.kept(client, begin, new CommandOutcome.Begun(deal.id, deal.end));
     }
 
     private boolean isFree(long number) {
@@ -121,8 +121,8 @@ final class ReferenceTransactions {
         return space.deals.size() >= space.limits.transactions();
     }
 
-    private Outcome commit(Request.Commit commit, Client client) {
-        Outcome refusal = space.templates.refusalOfAll(commit.lastWrites());
+    private CommandOutcome commit(Request.Commit commit, Client client) {
+        CommandOutcome refusal = space.templates.refusalOfAll(commit.lastWrites());
         if (refusal != null) {
             return refusal;
         }
@@ -134,10 +134,10 @@ final class ReferenceTransactions {
             return refused(Refusal.BAD_REQUEST);
         }
         long[] ids = makeSo(deal, commit.lastWrites());
-        return ReferenceSpace.kept(client, commit, new Outcome.Committed(ids));
+        return ReferenceSpace.kept(client, commit, new CommandOutcome.Committed(ids));
     }
 
-    Outcome abort(Operation request, long id, Client client) {
+    CommandOutcome abort(Operation request, long id, Client client) {
         Deal deal = space.deal(client, id);
         if (deal == null) {
             return refused(Refusal.UNKNOWN_TRANSACTION);
@@ -150,7 +150,7 @@ final class ReferenceTransactions {
         } else {
             applyDecision(deal, false);
         }
-        return ReferenceSpace.kept(client, request, new Outcome.Done());
+        return ReferenceSpace.kept(client, request, new CommandOutcome.Done());
     }
 
     /** Commits or aborts a transaction, which counts toward the limit until blocked requests have got its entries. */
@@ -250,7 +250,7 @@ final class ReferenceTransactions {
 
     // Transactions of other managers
 
-    private Outcome enlist(Request.Enlist enlist, Client client) {
+    private CommandOutcome enlist(Request.Enlist enlist, Client client) {
         for (Deal deal : space.deals.values()) {
             Part part = deal.foreign;
             if (part != null && part.number == enlist.id() && Arrays.equals(part.manager, enlist.manager())) {
@@ -271,32 +271,32 @@ final class ReferenceTransactions {
         return later(enlist, client, deal.foreign.joiners);
     }
 
-    private static Outcome enlisted(Deal deal) {
-        return deal.state == State.ACTIVE ? new Outcome.Enlisted(deal.id) : refused(Refusal.UNKNOWN_TRANSACTION);
+    private static CommandOutcome enlisted(Deal deal) {
+        return deal.state == State.ACTIVE ? new CommandOutcome.Enlisted(deal.id) : refused(Refusal.UNKNOWN_TRANSACTION);
     }
 
-    static Outcome later(Operation request, Client client, List<Command.Origin> waiting) {
+    static CommandOutcome later(Operation request, Client client, List<Command.Origin> waiting) {
         client.undecided.add(request.sequence());
         waiting.add(new Command.Origin(client.number, request.sequence()));
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
-    void answer(List<Command.Origin> waiting, Outcome outcome) {
+    void answer(List<Command.Origin> waiting, CommandOutcome outcome) {
         waiting.forEach(origin -> answer(origin, outcome));
         waiting.clear();
     }
 
-    void answer(Command.Origin origin, Outcome outcome) {
+    void answer(Command.Origin origin, CommandOutcome outcome) {
         Client client = space.clients.get(origin.session());
         if (client != null && client.undecided.remove(origin.sequence())) {
-            if (outcome instanceof Outcome.Settled) {
+            if (outcome instanceof CommandOutcome.Settled) {
                 client.kept.put(origin.sequence(), new ReferenceParts.Kept(outcome));
             }
             space.complete(origin, outcome);
         }
     }
 
-    Outcome apply(TwoPhaseCommitCommand command) {
+    CommandOutcome apply(TwoPhaseCommitCommand command) {
         if (command instanceof TwoPhaseCommitCommand.PrepareForeign prepare) {
             return prepare(prepare);
         } else if (command instanceof TwoPhaseCommitCommand.EndForeign end) {
@@ -315,7 +315,7 @@ final class ReferenceTransactions {
         } else {
             voting.apply(command);
         }
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     private @Nullable Deal named(String manager, long number) {
@@ -351,7 +351,7 @@ final class ReferenceTransactions {
         if (deal != null && deal.foreign != null && deal.state == State.JOINING && deal.foreign.name != null) {
             deal.state = State.ACTIVE;
             askLater(deal, deal.foreign);
-            answer(deal.foreign.joiners, new Outcome.Enlisted(deal.id));
+            answer(deal.foreign.joiners, new CommandOutcome.Enlisted(deal.id));
         }
     }
 
@@ -368,19 +368,19 @@ final class ReferenceTransactions {
         part.pause = Math.min(2 * part.pause, 1_000_000);
     }
 
-    private Outcome prepare(TwoPhaseCommitCommand.PrepareForeign prepare) {
+    private CommandOutcome prepare(TwoPhaseCommitCommand.PrepareForeign prepare) {
         Deal deal = named(prepare.manager(), prepare.id());
         if (deal == null || deal.foreign == null) {
             return refused(Refusal.UNKNOWN_TRANSACTION);
         }
         if (deal.state == State.JOINING) {
             giveUp(deal, deal.foreign, Refusal.UNKNOWN_TRANSACTION);
-            return new Outcome.Promised(TwoPhaseCommitCommand.Vote.NOT_CHANGED);
+            return new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.NOT_CHANGED);
         }
         boolean changed = deal.took || space.items.values().stream().anyMatch(item -> item.writer == deal);
         if (!changed || prepare.commit()) {
             makeSo(deal, List.of());
-            return new Outcome.Promised(
+            return new CommandOutcome.Promised(
                     changed ? TwoPhaseCommitCommand.Vote.COMMITTED : TwoPhaseCommitCommand.Vote.NOT_CHANGED);
         }
         if (deal.state == State.ACTIVE) {
@@ -389,10 +389,10 @@ final class ReferenceTransactions {
             deal.foreign.pause = POLLING.firstMillis();
             askLater(deal, deal.foreign);
         }
-        return new Outcome.Promised(TwoPhaseCommitCommand.Vote.PREPARED);
+        return new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.PREPARED);
     }
 
-    private Outcome end(TwoPhaseCommitCommand.EndForeign end) {
+    private CommandOutcome end(TwoPhaseCommitCommand.EndForeign end) {
         Deal deal = named(end.manager(), end.id());
         if (deal == null || deal.foreign == null || end.commit() && deal.state != State.PREPARED) {
             return refused(Refusal.UNKNOWN_TRANSACTION);
@@ -404,7 +404,7 @@ final class ReferenceTransactions {
         } else {
             undo(deal);
         }
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     private void answered(@Nullable Deal deal, TwoPhaseCommitCommand.ManagerReply says) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.ReferenceParts.Item;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.wire.ClaimRequest;
 
 /** Implements the turns of groups for {@link ReferenceSpace}. It keeps those of empty groups, which must have no effect. */
@@ -34,7 +34,7 @@ final class ReferenceTurns {
     /** Ends the turns of all groups that an entry belongs to. */
     void giveBack(Item item) {
         List<EntryType.Level> levels = space.types.get(item.type).levels();
-        var own = new Template(item.type, new byte[0]);
+        var own = new EncodedTemplate(item.type, new byte[0]);
         for (int depth = 1; depth <= levels.size(); depth++) {
             var type = new EntryType(levels.subList(0, depth));
             for (int field = 0; field < type.fieldCount(); field++) {

@@ -8,7 +8,7 @@ import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceTransactions.Votes;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.engine.session.Transaction.State;
@@ -34,14 +34,14 @@ final class ReferenceVotes {
     }
 
     @Nullable
-    Outcome perform(Operation request, Client client) {
+    CommandOutcome perform(Operation request, Client client) {
         if (request instanceof Request.Join join) {
             return join(join, client);
         } else if (request instanceof Request.Settle settle) {
             return settle(settle, client);
         } else if (request instanceof Request.GetState get) {
             Deal deal = own(get.transaction());
-            return deal == null ? refused(Refusal.UNKNOWN_TRANSACTION) : new Outcome.StateIs(state(deal));
+            return deal == null ? refused(Refusal.UNKNOWN_TRANSACTION) : new CommandOutcome.StateIs(state(deal));
         }
         return null;
     }
@@ -55,7 +55,7 @@ final class ReferenceVotes {
         return TransactionState.valueOf(deal.state.name());
     }
 
-    private Outcome join(Request.Join join, Client client) {
+    private CommandOutcome join(Request.Join join, Client client) {
         Deal deal = space.deal(client, join.transaction());
         if (deal == null) {
             return refused(own(join.transaction()) == null ? Refusal.UNKNOWN_TRANSACTION : Refusal.CANNOT_JOIN);
@@ -73,7 +73,7 @@ final class ReferenceVotes {
                 }
                 return member.progress == Progress.EXAMINED
                         ? ReferenceTransactions.later(join, client, member.joiners)
-                        : ReferenceSpace.kept(client, join, new Outcome.Done());
+                        : ReferenceSpace.kept(client, join, new CommandOutcome.Done());
             }
         }
         if (votes.members.size() >= 100) {
@@ -85,14 +85,14 @@ final class ReferenceVotes {
         return ReferenceTransactions.later(join, client, member.joiners);
     }
 
-    private Outcome crash(Deal deal) {
+    private CommandOutcome crash(Deal deal) {
         if (deal.state == State.ACTIVE) {
             decide(deal, false);
         }
         return refused(Refusal.CRASH_COUNT);
     }
 
-    private Outcome settle(Request.Settle settle, Client client) {
+    private CommandOutcome settle(Request.Settle settle, Client client) {
         Deal deal = own(settle.transaction());
         if (settle.waitMillis() < 0) {
             return refused(Refusal.BAD_REQUEST);
@@ -109,7 +109,7 @@ final class ReferenceVotes {
         if (deal.votes == null) {
             transactions.applyDecision(deal, settle.commit());
             TransactionState end = settle.commit() ? TransactionState.COMMITTED : TransactionState.ABORTED;
-            return ReferenceSpace.kept(client, settle, new Outcome.Settled(end, true));
+            return ReferenceSpace.kept(client, settle, new CommandOutcome.Settled(end, true));
         }
         if (deal.state == State.ACTIVE && settle.commit()) {
             ask(deal, deal.votes);
@@ -118,13 +118,13 @@ final class ReferenceVotes {
         }
         boolean over = !space.deals.containsValue(deal);
         if (over || settle.waitMillis() == 0) {
-            return ReferenceSpace.kept(client, settle, new Outcome.Settled(state(deal), over));
+            return ReferenceSpace.kept(client, settle, new CommandOutcome.Settled(state(deal), over));
         }
         deal.votes.settlers.add(new TwoPhaseCommitState.CompletionWaiter(
                 new Command.Origin(client.number, settle.sequence()), space.later(settle.waitMillis())));
         client.undecided.add(settle.sequence());
         setEnd(deal, deal.votes);
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     private static void setEnd(Deal deal, Votes votes) {
@@ -173,7 +173,8 @@ final class ReferenceVotes {
 
     private void end(Deal deal, Votes votes, boolean all) {
         space.deals.remove(deal.id);
-        votes.settlers.forEach(settler -> transactions.answer(settler.origin(), new Outcome.Settled(state(deal), all)));
+        votes.settlers.forEach(
+                settler -> transactions.answer(settler.origin(), new CommandOutcome.Settled(state(deal), all)));
         votes.settlers.clear();
     }
 
@@ -201,7 +202,7 @@ final class ReferenceVotes {
         for (TwoPhaseCommitState.CompletionWaiter settler : List.copyOf(votes.settlers)) {
             if (settler.untilMillis() <= space.now()) {
                 votes.settlers.remove(settler);
-                transactions.answer(settler.origin(), new Outcome.Settled(state(deal), false));
+                transactions.answer(settler.origin(), new CommandOutcome.Settled(state(deal), false));
             }
         }
         setEnd(deal, votes);
@@ -238,13 +239,13 @@ final class ReferenceVotes {
             if (found.name().equals(known.name) && known.progress != Progress.DONE) {
                 member.progress = Progress.DONE;
                 boolean same = known.crashCount == member.crashCount;
-                transactions.answer(member.joiners, same ? new Outcome.Done() : crash(deal));
+                transactions.answer(member.joiners, same ? new CommandOutcome.Done() : crash(deal));
                 return;
             }
         }
         member.name = found.name();
         member.progress = Progress.JOINED;
-        transactions.answer(member.joiners, new Outcome.Done());
+        transactions.answer(member.joiners, new CommandOutcome.Done());
     }
 
     private void voted(TwoPhaseCommitCommand.Voted vote) {

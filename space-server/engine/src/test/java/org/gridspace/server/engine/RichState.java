@@ -13,10 +13,10 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 
@@ -72,7 +72,7 @@ final class RichState {
 
     private void claims() {
         var retry = new RetryPolicy(3, 4_000, 60_000);
-        Template all = EngineScenario.template(1, "K", null);
+        EncodedTemplate all = EngineScenario.template(1, "K", null);
         add(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS));
         for (int i = 0; i < 4; i++) {
             write(1, 0, FOREVER, 1, "K", "claim " + i);
@@ -120,7 +120,7 @@ final class RichState {
     }
 
     private void waitsAndGrants() {
-        var range = new Template(
+        var range = new EncodedTemplate(
                 1,
                 EngineScenario.pack("C", null),
                 List.of(

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.MatchKind;
@@ -59,22 +59,23 @@ abstract class ScopeScenario extends EngineScenario {
 
     /** Takes an entry as a held entry of the worker, and returns the transaction that holds it. */
     long hold(int type, String... fields) {
-        Outcome outcome = apply(match(MatchKind.TAKE, 0, 0, 1_000_000, type, fields));
-        return ((Outcome.Found) outcome).transaction();
+        CommandOutcome outcome = apply(match(MatchKind.TAKE, 0, 0, 1_000_000, type, fields));
+        return ((CommandOutcome.Found) outcome).transaction();
     }
 
     /** Opens a scoped session for an entry that the worker holds, attaches to it, and returns its number. */
     long scope(long id, long under) {
-        assertThat(openScope(id, under, "job")).isEqualTo(new Outcome.Done());
-        return ((Outcome.SessionOpened) apply(new ServiceCommand.AttachSession(new SessionId(id, id), 0))).session();
+        assertThat(openScope(id, under, "job")).isEqualTo(new CommandOutcome.Done());
+        return ((CommandOutcome.SessionOpened) apply(new ServiceCommand.AttachSession(new SessionId(id, id), 0)))
+                .session();
     }
 
-    Outcome openScope(long id, long under, String field) {
+    CommandOutcome openScope(long id, long under, String field) {
         return apply(origin().asks(n -> new Request.OpenScope(n, id, id, 10_000, under, field, LONGEST)));
     }
 
     int defineIn(long number, EntryType type) {
-        return ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(number, type))).typeId();
+        return ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(number, type))).typeId();
     }
 
     /** Returns the origin for a new request in the scoped session. */
@@ -86,20 +87,20 @@ abstract class ScopeScenario extends EngineScenario {
         return new Command.Origin(number, 1_000_000 + ++scopedSequence);
     }
 
-    Outcome writeInside(int type, String... fields) {
+    CommandOutcome writeInside(int type, String... fields) {
         return apply(inside().asks(n -> new Request.Write(n, 0, entry(FOREVER, type, fields))));
     }
 
-    Outcome matchInside(MatchKind kind, long timeout, int type, String... fields) {
+    CommandOutcome matchInside(MatchKind kind, long timeout, int type, String... fields) {
         return apply(inside().asks(n -> new Request.Match(n, kind, 0, template(type, fields), timeout, 0)));
     }
 
-    static void assertRefused(Outcome outcome, Refusal reason) {
-        assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused) outcome).reason()).isEqualTo(reason);
+    static void assertRefused(CommandOutcome outcome, Refusal reason) {
+        assertThat(outcome).isInstanceOf(CommandOutcome.Refused.class);
+        assertThat(((CommandOutcome.Refused) outcome).reason()).isEqualTo(reason);
     }
 
-    static void assertOutOfScope(Outcome outcome) {
+    static void assertOutOfScope(CommandOutcome outcome) {
         assertRefused(outcome, Refusal.OUT_OF_SCOPE);
     }
 }

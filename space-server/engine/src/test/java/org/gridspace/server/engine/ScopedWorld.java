@@ -6,17 +6,17 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.EntryTable;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 
@@ -86,14 +86,15 @@ final class ScopedWorld {
             byte[] fields = EngineScenario.pack(job, "task");
             apply(new Command.Origin(worker, scoped.size() * 3 + 1L)
                     .asks(n -> new Request.Write(n, 0, new NewEntry(ordinary.types.get(0), fields, LONG))));
-            var template = new Template(ordinary.types.get(0), fields);
-            var found = (Outcome.Found) apply(new Command.Origin(worker, scoped.size() * 3 + 2L)
+            var template = new EncodedTemplate(ordinary.types.get(0), fields);
+            var found = (CommandOutcome.Found) apply(new Command.Origin(worker, scoped.size() * 3 + 2L)
                     .asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, LONG)));
             hold = found.transaction();
             var id = new SessionId(10, scoped.size());
             apply(new Command.Origin(worker, scoped.size() * 3 + 3L)
                     .asks(n -> new Request.OpenScope(n, id.high(), id.low(), LONG, found.transaction(), "job", 500)));
-            scoped.add(new Party(((Outcome.SessionOpened) apply(new ServiceCommand.AttachSession(id, 0))).session()));
+            scoped.add(new Party(
+                    ((CommandOutcome.SessionOpened) apply(new ServiceCommand.AttachSession(id, 0))).session()));
         }
         workersHold = hold;
         scopedA = scoped.get(0);
@@ -105,11 +106,12 @@ final class ScopedWorld {
     }
 
     private long open(long id) {
-        return ((Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(id, id), LONG))).session();
+        return ((CommandOutcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(id, id), LONG)))
+                .session();
     }
 
     private int define(long session, EntryType type) {
-        return ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(session, type))).typeId();
+        return ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(session, type))).typeId();
     }
 
     void pass(long millis) {
@@ -136,7 +138,7 @@ final class ScopedWorld {
     void live(Random random) {
         boolean scoped = random.nextBoolean();
         Party party = scoped ? scopedB : ordinary;
-        Outcome outcome = apply(step(party, scoped, random));
+        CommandOutcome outcome = apply(step(party, scoped, random));
         note(party, outcome);
         seen.add((scoped ? "B " : "- ") + describe(outcome));
     }
@@ -183,9 +185,9 @@ final class ScopedWorld {
         return new NewEntry(party.types.get(type), EngineScenario.pack(fields), 1 + random.nextInt(400));
     }
 
-    private static Template template(Party party, int type, boolean scoped, Random random) {
+    private static EncodedTemplate template(Party party, int type, boolean scoped, Random random) {
         String[] fields = fields(TYPES.get(type), scoped || random.nextBoolean() ? "B" : "C", true, random);
-        return new Template(party.types.get(type), EngineScenario.pack(fields), conditions(fields, random));
+        return new EncodedTemplate(party.types.get(type), EngineScenario.pack(fields), conditions(fields, random));
     }
 
     private static List<Condition> conditions(String[] fields, Random random) {
@@ -218,15 +220,15 @@ final class ScopedWorld {
 
     /** Performs one random request of job A's scoped session. */
     void attack(Random random) {
-        Outcome outcome = apply(attackWith(random));
+        CommandOutcome outcome = apply(attackWith(random));
         note(scopedA, outcome);
         judge(outcome);
-        attacks += outcome instanceof Outcome.Refused ? 0 : 1;
+        attacks += outcome instanceof CommandOutcome.Refused ? 0 : 1;
     }
 
     private Command attackWith(Random random) {
         Party a = scopedA;
-        List<Template> templates = List.of(anyTemplate(random));
+        List<EncodedTemplate> templates = List.of(anyTemplate(random));
         return switch (random.nextInt(26)) {
             case 22, 23, 24, 25 -> attackOnLocks(random);
             case 0, 1, 2 -> a.next().asks(n -> new Request.Write(n, anyTransaction(random), anyEntry(random)));
@@ -289,7 +291,7 @@ final class ScopedWorld {
         };
     }
 
-    private Command attackOfAnotherKind(Random random, List<Template> templates) {
+    private Command attackOfAnotherKind(Random random, List<EncodedTemplate> templates) {
         Party a = scopedA;
         return switch (random.nextInt(10)) {
             case 0 -> new IdempotentCommand.TakeCensus(a.session);
@@ -314,12 +316,12 @@ final class ScopedWorld {
         return new NewEntry(anyType(type, random), EngineScenario.pack(fields), 1 + random.nextInt(400));
     }
 
-    private Template anyTemplate(Random random) {
+    private EncodedTemplate anyTemplate(Random random) {
         EntryType type = TYPES.get(random.nextInt(TYPES.size()));
         String[] fields = fields(type, anyJob(random), true, random);
         return random.nextInt(20) == 0
-                ? new Template(0, new byte[0])
-                : new Template(anyType(type, random), EngineScenario.pack(fields), conditions(fields, random));
+                ? new EncodedTemplate(0, new byte[0])
+                : new EncodedTemplate(anyType(type, random), EngineScenario.pack(fields), conditions(fields, random));
     }
 
     private static String anyJob(Random random) {
@@ -335,7 +337,7 @@ final class ScopedWorld {
                 : choice == 1
                         ? ordinary.types.get(random.nextInt(TYPES.size()))
                         : apply(new IdempotentCommand.DefineType(scopedA.session, type))
-                                        instanceof Outcome.TypeDefined defined
+                                        instanceof CommandOutcome.TypeDefined defined
                                 ? defined.typeId()
                                 : 1;
     }
@@ -366,12 +368,12 @@ final class ScopedWorld {
         };
     }
 
-    private Outcome apply(Command command) {
+    private CommandOutcome apply(Command command) {
         log.add(new Applied(command, now));
         return engine.apply(command, now, this::completed);
     }
 
-    private void completed(Command.Origin request, Outcome outcome) {
+    private void completed(Command.Origin request, CommandOutcome outcome) {
         if (request.session() == scopedA.session) {
             note(scopedA, outcome);
             judge(outcome);
@@ -383,36 +385,36 @@ final class ScopedWorld {
     }
 
     /** Records the IDs and tokens in an outcome. */
-    private static void note(Party party, Outcome outcome) {
-        if (outcome instanceof Outcome.Written written) {
+    private static void note(Party party, CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Written written) {
             party.entries.add(written.entryId());
-        } else if (outcome instanceof Outcome.Found found) {
+        } else if (outcome instanceof CommandOutcome.Found found) {
             party.entries.add(found.entryId());
-        } else if (outcome instanceof Outcome.FoundBatch batch) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch batch) {
             batch.entries().forEach(entry -> party.entries.add(entry.entryId()));
-        } else if (outcome instanceof Outcome.Begun begun) {
+        } else if (outcome instanceof CommandOutcome.Begun begun) {
             party.transactions.add(begun.transaction());
-        } else if (outcome instanceof Outcome.LockGranted granted) {
+        } else if (outcome instanceof CommandOutcome.LockGranted granted) {
             party.tokens.add(granted.token());
         }
     }
 
     /** Checks whether job A is allowed to see this outcome. */
-    private void judge(Outcome outcome) {
-        if (outcome instanceof Outcome.Found found) {
+    private void judge(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Found found) {
             judge(found.fields());
-        } else if (outcome instanceof Outcome.FoundBatch batch) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch batch) {
             batch.entries().forEach(entry -> judge(entry.fields()));
-        } else if (outcome instanceof Outcome.TypeIs is) {
+        } else if (outcome instanceof CommandOutcome.TypeIs is) {
             if (!TYPES.contains(is.type())) {
                 foreign.add(outcome.toString());
             }
-        } else if (outcome instanceof Outcome.Census
-                || outcome instanceof Outcome.ContentsPage
-                || outcome instanceof Outcome.Registered
-                || outcome instanceof Outcome.StateIs
-                || outcome instanceof Outcome.Settled
-                || outcome instanceof Outcome.Enlisted) {
+        } else if (outcome instanceof CommandOutcome.Census
+                || outcome instanceof CommandOutcome.ContentsPage
+                || outcome instanceof CommandOutcome.Registered
+                || outcome instanceof CommandOutcome.StateIs
+                || outcome instanceof CommandOutcome.Settled
+                || outcome instanceof CommandOutcome.Enlisted) {
             foreign.add(outcome.toString());
         }
     }
@@ -424,27 +426,27 @@ final class ScopedWorld {
     }
 
     /** Formats an outcome without the IDs that depend on other activity in the space. */
-    private static String describe(Outcome outcome) {
-        if (outcome instanceof Outcome.Found found) {
+    private static String describe(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Found found) {
             return "Found " + found.typeId() + " " + show(found.fields());
-        } else if (outcome instanceof Outcome.FoundBatch batch) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch batch) {
             var text = new StringBuilder("FoundBatch");
             batch.entries()
                     .forEach(entry -> text.append(' ').append(entry.typeId()).append(show(entry.fields())));
             return text.toString();
-        } else if (outcome instanceof Outcome.Written written) {
+        } else if (outcome instanceof CommandOutcome.Written written) {
             return "Written until " + written.expiresAtMillis();
-        } else if (outcome instanceof Outcome.Begun begun) {
+        } else if (outcome instanceof CommandOutcome.Begun begun) {
             return "Begun until " + begun.expiresAtMillis();
-        } else if (outcome instanceof Outcome.LockGranted granted) {
+        } else if (outcome instanceof CommandOutcome.LockGranted granted) {
             return granted.toString();
         }
-        return outcome instanceof Outcome.Refused refused
+        return outcome instanceof CommandOutcome.Refused refused
                 ? refused.reason().toString()
                 : outcome.getClass().getSimpleName();
     }
 
     private static String show(byte[] fields) {
-        return EngineScenario.text(new Outcome.Found(1, 1, fields, 0));
+        return EngineScenario.text(new CommandOutcome.Found(1, 1, fields, 0));
     }
 }

@@ -2,8 +2,8 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
@@ -20,7 +20,7 @@ class SharedTransactionTest extends TransactionScenario {
         refused(origin().asks(n -> new Request.Begin(n, 7, MINUTE)), Refusal.BAD_REQUEST);
         refused(origin().asks(n -> new Request.Begin(n, -1, MINUTE)), Refusal.BAD_REQUEST);
         refused(origin().asks(n -> new Request.Begin(n, SHARED + 1, 0)), Refusal.BAD_REQUEST);
-        assertThat(settle(SHARED, false, 0)).isEqualTo(new Outcome.Settled(TransactionState.ABORTED, true));
+        assertThat(settle(SHARED, false, 0)).isEqualTo(new CommandOutcome.Settled(TransactionState.ABORTED, true));
         share(SHARED, MINUTE);
     }
 
@@ -37,7 +37,7 @@ class SharedTransactionTest extends TransactionScenario {
         session = open(3, 10_000);
         assertThat(readUnder(SHARED)).isEqualTo("z,z");
         assertThat(readUnder(0)).isEqualTo("nothing");
-        assertThat(settle(SHARED, true, 0)).isEqualTo(new Outcome.Settled(TransactionState.COMMITTED, true));
+        assertThat(settle(SHARED, true, 0)).isEqualTo(new CommandOutcome.Settled(TransactionState.COMMITTED, true));
         assertThat(readUnder(0)).isEqualTo("z,z");
     }
 
@@ -71,10 +71,10 @@ class SharedTransactionTest extends TransactionScenario {
         share(SHARED, 1_000);
         session = open(2, 20_000);
         assertThat(apply(origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, SHARED, 5_000))))
-                .isEqualTo(new Outcome.Granted(now + 5_000));
+                .isEqualTo(new CommandOutcome.Granted(now + 5_000));
         tick(4_000);
         assertThat(apply(origin().asks(n -> new Request.GetState(n, SHARED))))
-                .isEqualTo(new Outcome.StateIs(TransactionState.ACTIVE));
+                .isEqualTo(new CommandOutcome.StateIs(TransactionState.ACTIVE));
         done(origin().asks(n -> new Request.CancelLease(n, LeaseKind.TRANSACTION, SHARED)));
         refused(
                 origin().asks(n -> new Request.RenewLease(n, LeaseKind.TRANSACTION, SHARED, 5_000)),
@@ -88,7 +88,7 @@ class SharedTransactionTest extends TransactionScenario {
     void settle_repeatedUnderItsNumber_hasTheSameOutcome() {
         share(SHARED, MINUTE);
         var commit = origin().asks(n -> new Request.Settle(n, SHARED, true, 0));
-        Outcome committed = new Outcome.Settled(TransactionState.COMMITTED, true);
+        CommandOutcome committed = new CommandOutcome.Settled(TransactionState.COMMITTED, true);
         assertThat(apply(commit)).isEqualTo(committed);
         assertThat(apply(commit)).isEqualTo(committed);
         refused(origin().asks(n -> new Request.Settle(n, SHARED, true, 0)), Refusal.UNKNOWN_TRANSACTION);

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 
@@ -20,22 +20,22 @@ import org.gridspace.wire.Request;
 final class Show {
     private Show() {}
 
-    static String of(Map<Command.Origin, Outcome> completions) {
+    static String of(Map<Command.Origin, CommandOutcome> completions) {
         var text = new StringBuilder();
         completions.forEach((origin, outcome) ->
                 text.append("; ").append(of(origin)).append(" → ").append(of(outcome)));
         return text.toString();
     }
 
-    static String of(Outcome outcome) {
-        if (outcome instanceof Outcome.Found found) {
+    static String of(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Found found) {
             String held = found.transaction() == 0 ? "" : " held by " + found.transaction();
             return "Found " + found.entryId() + " type " + found.typeId() + held;
-        } else if (outcome instanceof Outcome.Committed committed) {
+        } else if (outcome instanceof CommandOutcome.Committed committed) {
             return "Committed " + Arrays.toString(committed.entryIds());
-        } else if (outcome instanceof Outcome.Refused refused) {
+        } else if (outcome instanceof CommandOutcome.Refused refused) {
             return refused.reason().toString();
-        } else if (outcome instanceof Outcome.Census census) {
+        } else if (outcome instanceof CommandOutcome.Census census) {
             var text = new StringBuilder("Census");
             census.counts()
                     .forEach(count -> text.append(" ")
@@ -47,17 +47,17 @@ final class Show {
         return ofMany(outcome);
     }
 
-    private static String ofMany(Outcome outcome) {
-        if (outcome instanceof Outcome.WrittenBatch written) {
+    private static String ofMany(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.WrittenBatch written) {
             return "WrittenBatch " + Arrays.toString(written.entryIds()) + Arrays.toString(written.expiresAtMillis());
-        } else if (outcome instanceof Outcome.FoundBatch found) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch found) {
             return "FoundBatch " + ofEntries(found.entries());
-        } else if (outcome instanceof Outcome.Attempted attempted) {
+        } else if (outcome instanceof CommandOutcome.Attempted attempted) {
             return attempted.entries().stream()
                     .map(each -> each.entry().entryId() + " held by " + each.transaction() + " after "
                             + each.failedAttempts() + " " + each.reason())
                     .collect(Collectors.joining(", ", "Attempted ", ""));
-        } else if (outcome instanceof Outcome.ContentsPage page) {
+        } else if (outcome instanceof CommandOutcome.ContentsPage page) {
             String last = page.last() ? " last" : "";
             return "ContentsPage " + page.contents() + " until " + page.expiresAtMillis() + last
                     + ofEntries(page.entries());
@@ -125,11 +125,11 @@ final class Show {
         return command.toString();
     }
 
-    private static String ofTemplates(List<Template> templates) {
+    private static String ofTemplates(List<EncodedTemplate> templates) {
         return templates.stream().map(Show::of).toList().toString();
     }
 
-    private static String of(Template template) {
+    private static String of(EncodedTemplate template) {
         var text = new StringBuilder(" type " + template.typeId() + " " + of(template.fields()));
         for (Condition condition : template.conditions()) {
             text.append(" ").append(condition.field()).append(" ").append(condition.comparison());
@@ -139,25 +139,25 @@ final class Show {
     }
 
     /** Returns whether two outcomes are equivalent, ignoring the message of a refusal. */
-    static boolean same(Outcome one, Outcome other) {
-        if (one instanceof Outcome.Found mine && other instanceof Outcome.Found its) {
+    static boolean same(CommandOutcome one, CommandOutcome other) {
+        if (one instanceof CommandOutcome.Found mine && other instanceof CommandOutcome.Found its) {
             return mine.entryId() == its.entryId()
                     && mine.typeId() == its.typeId()
                     && mine.transaction() == its.transaction()
                     && Arrays.equals(mine.fields(), its.fields());
-        } else if (one instanceof Outcome.Committed mine && other instanceof Outcome.Committed its) {
+        } else if (one instanceof CommandOutcome.Committed mine && other instanceof CommandOutcome.Committed its) {
             return Arrays.equals(mine.entryIds(), its.entryIds());
-        } else if (one instanceof Outcome.Refused mine && other instanceof Outcome.Refused its) {
+        } else if (one instanceof CommandOutcome.Refused mine && other instanceof CommandOutcome.Refused its) {
             return mine.reason() == its.reason();
         }
-        boolean many = one instanceof Outcome.WrittenBatch
-                || one instanceof Outcome.FoundBatch
-                || one instanceof Outcome.Attempted
-                || one instanceof Outcome.ContentsPage;
+        boolean many = one instanceof CommandOutcome.WrittenBatch
+                || one instanceof CommandOutcome.FoundBatch
+                || one instanceof CommandOutcome.Attempted
+                || one instanceof CommandOutcome.ContentsPage;
         return many ? sameOfMany(one, other) : one.equals(other);
     }
 
-    private static boolean sameOfMany(Outcome one, Outcome other) {
+    private static boolean sameOfMany(CommandOutcome one, CommandOutcome other) {
         List<FoundEntry> mine = entries(one);
         List<FoundEntry> its = entries(other);
         boolean same = of(one).equals(of(other)) && mine.size() == its.size();
@@ -167,11 +167,11 @@ final class Show {
         return same;
     }
 
-    private static List<FoundEntry> entries(Outcome outcome) {
-        if (ReferenceClaims.withoutAttempts(outcome) instanceof Outcome.FoundBatch found) {
+    private static List<FoundEntry> entries(CommandOutcome outcome) {
+        if (ReferenceClaims.withoutAttempts(outcome) instanceof CommandOutcome.FoundBatch found) {
             return found.entries();
         }
-        return outcome instanceof Outcome.ContentsPage page ? page.entries() : List.of();
+        return outcome instanceof CommandOutcome.ContentsPage page ? page.entries() : List.of();
     }
 
     private static boolean same(FoundEntry mine, FoundEntry its) {

@@ -2,7 +2,7 @@ package org.gridspace.server.engine;
 
 import java.util.HexFormat;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 
@@ -10,8 +10,8 @@ import org.gridspace.vocabulary.heap.HeapPart;
 final class Shown {
     private Shown() {}
 
-    static String of(Outcome outcome) {
-        if (!(outcome instanceof Outcome.Synced synced)) {
+    static String of(CommandOutcome outcome) {
+        if (!(outcome instanceof CommandOutcome.Synced synced)) {
             return outcome.toString();
         }
         HeapNews news = synced.news();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.DeadlineQueue;
@@ -32,8 +32,8 @@ import org.gridspace.server.engine.session.LockTokenEntries;
 import org.gridspace.server.engine.session.LockWaitQueue;
 import org.gridspace.server.engine.session.NamedLock;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
@@ -137,7 +137,7 @@ final class SpaceInvariants implements AfterEachCallback {
                 }
                 LockOwnership hold = lock.holder();
                 if (hold != null) {
-                    Session session = hold.session();
+                    SessionState session = hold.session();
                     require(session != null && isOpen(session), "the holder of a lock has ended");
                     require(session.holds().get(hold.token()) == hold, "a session forgot that it has a lock");
                     require(hold.token() <= names.lastToken(), "a token that was never given");
@@ -194,7 +194,7 @@ final class SpaceInvariants implements AfterEachCallback {
             }
             require(count == state.transactions().size(), "transactions are counted wrongly");
             int listed = 0;
-            for (Session session : state.sessions().all()) {
+            for (SessionState session : state.sessions().all()) {
                 listed += session.transactions().size();
             }
             require(listed == owned, "a transaction without its session");
@@ -203,7 +203,7 @@ final class SpaceInvariants implements AfterEachCallback {
 
         private void owner(Transaction transaction) {
             long number = transaction.id();
-            Session session = transaction.session();
+            SessionState session = transaction.session();
             if (session != null) {
                 require(session.transactions().get(number) == transaction, "%d has no session", number);
                 require(isOpen(session), "the session of transaction %d has ended", number);
@@ -250,14 +250,14 @@ final class SpaceInvariants implements AfterEachCallback {
 
         void sessions() {
             int waits = 0;
-            for (Session session : state.sessions().all()) {
+            for (SessionState session : state.sessions().all()) {
                 require(state.sessions().get(session.id()) == session, "a session without its name");
                 require(
                         session.expiresAtMillis() > state.context().nowMillis(),
                         "session %d is over",
                         session.number());
                 long bytes = 0;
-                for (Outcome.Retained outcome : session.receipts().values()) {
+                for (CommandOutcome.Retained outcome : session.receipts().values()) {
                     bytes += outcome.bytes();
                 }
                 require(bytes == session.receiptBytes(), "%d bytes, %d counted", bytes, session.receiptBytes());
@@ -280,9 +280,9 @@ final class SpaceInvariants implements AfterEachCallback {
         }
 
         private void scopes() {
-            var opened = new HashMap<Session, Integer>();
+            var opened = new HashMap<SessionState, Integer>();
             var ofLedger = new HashMap<SharedScopeState, Integer>();
-            for (Session session : state.sessions().all()) {
+            for (SessionState session : state.sessions().all()) {
                 SessionScope scope = session.scope();
                 if (scope != null) {
                     require(isOpen(scope.parent()), "the parent of session %d has ended", session.number());
@@ -294,7 +294,7 @@ final class SpaceInvariants implements AfterEachCallback {
                     ofLedger.merge(scope.ledger(), 1, Integer::sum);
                 }
             }
-            for (Session session : state.sessions().all()) {
+            for (SessionState session : state.sessions().all()) {
                 require(session.scopes() == opened.getOrDefault(session, 0), "scoped sessions are counted wrongly");
             }
             for (SharedScopeState ledger : state.scopes().ledgers().values()) {
@@ -438,7 +438,7 @@ final class SpaceInvariants implements AfterEachCallback {
         }
 
         void events() {
-            for (Session session : state.sessions().all()) {
+            for (SessionState session : state.sessions().all()) {
                 var bytes = new long[1];
                 var last = new long[1];
                 session.events().forEach(event -> {
@@ -489,11 +489,11 @@ final class SpaceInvariants implements AfterEachCallback {
             return state.transactions().get(transaction.id()) == transaction;
         }
 
-        private boolean isAbsent(Session session) {
+        private boolean isAbsent(SessionState session) {
             return state.registrations().absent().get(session.id()) == session;
         }
 
-        private boolean isOpen(Session session) {
+        private boolean isOpen(SessionState session) {
             return state.sessions().get(session.number()) == session;
         }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.TransactionEffect;
@@ -32,7 +32,7 @@ class TermTest extends TransactionScenario {
 
     private long enlist(long number, long id) {
         assertThat(apply(origin().asks(n -> new Request.Enlist(n, number, id, MANAGER))))
-                .isEqualTo(new Outcome.Blocked());
+                .isEqualTo(new CommandOutcome.Blocked());
         done(new TwoPhaseCommitCommand.ManagerIs(number, "m"));
         done(new TwoPhaseCommitCommand.Joined(number));
         return number;
@@ -43,7 +43,7 @@ class TermTest extends TransactionScenario {
         beginTermAfter(DOWN);
         tick(9_999);
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(1, 1), 0)))
-                .isInstanceOf(Outcome.SessionOpened.class);
+                .isInstanceOf(CommandOutcome.SessionOpened.class);
         beginTermAfter(DOWN);
         tick(10_000);
         refused(new ServiceCommand.AttachSession(new SessionId(1, 1), 0), Refusal.SESSION_ENDED);
@@ -83,11 +83,11 @@ class TermTest extends TransactionScenario {
     @Test
     void wait_thatHasEnded_isNotBegunAgainByItsRepeatedRequest() {
         var take = origin().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template(base, null, null), 100, 0));
-        assertThat(apply(take)).isEqualTo(new Outcome.Blocked());
+        assertThat(apply(take)).isEqualTo(new CommandOutcome.Blocked());
         beginTermAfter(1);
         attach();
         tick(100);
-        assertThat(apply(take)).isEqualTo(new Outcome.NothingFound());
+        assertThat(apply(take)).isEqualTo(new CommandOutcome.NothingFound());
         write(base, "x", "1");
         apply(new IdempotentCommand.Acknowledge(session, sequence, new long[0]));
         assertThat(take(base, null, null)).isEqualTo("x,1");
@@ -172,7 +172,7 @@ class TermTest extends TransactionScenario {
         long foreign = enlist(SHARED, 7);
         assertThat(takeUnder(foreign)).isEqualTo("x,1");
         assertThat(apply(new TwoPhaseCommitCommand.PrepareForeign("m", 7, false)))
-                .isEqualTo(new Outcome.Promised(TwoPhaseCommitCommand.Vote.PREPARED));
+                .isEqualTo(new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.PREPARED));
         effects();
         beginTermAfter(DOWN);
         assertThat(retold()).contains(new TransactionEffect.Ask(foreign, MANAGER, 7));

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.vocabulary.MatchKind;
@@ -22,13 +22,13 @@ abstract class TransactionScenario extends EngineScenario {
     final List<TransactionEffect> effects = new ArrayList<>();
 
     @Override
-    Outcome apply(Command command) {
+    CommandOutcome apply(Command command) {
         return engine.apply(command, now, new Recorder());
     }
 
     private final class Recorder implements Completions {
         @Override
-        public void completed(Command.Origin request, Outcome outcome) {
+        public void completed(Command.Origin request, CommandOutcome outcome) {
             completed.add(request.sequence() + ":" + text(outcome));
         }
 
@@ -52,17 +52,17 @@ abstract class TransactionScenario extends EngineScenario {
     }
 
     void done(Command command) {
-        assertThat(apply(command)).isEqualTo(new Outcome.Done());
+        assertThat(apply(command)).isEqualTo(new CommandOutcome.Done());
     }
 
     void share(long number, long lease) {
         assertThat(apply(origin().asks(n -> new Request.Begin(n, number, lease))))
-                .isInstanceOf(Outcome.Begun.class);
+                .isInstanceOf(CommandOutcome.Begun.class);
     }
 
     void writeUnder(long transaction, String... fields) {
         assertThat(apply(origin().asks(n -> new Request.Write(n, transaction, entry(FOREVER, base, fields)))))
-                .isInstanceOf(Outcome.Written.class);
+                .isInstanceOf(CommandOutcome.Written.class);
     }
 
     String takeUnder(long transaction) {
@@ -73,14 +73,14 @@ abstract class TransactionScenario extends EngineScenario {
         return take(MatchKind.READ, transaction, base, null, null);
     }
 
-    Outcome settle(long transaction, boolean commit, long waitMillis) {
+    CommandOutcome settle(long transaction, boolean commit, long waitMillis) {
         return apply(origin().asks(n -> new Request.Settle(n, transaction, commit, waitMillis)));
     }
 
     void refused(Command command, Refusal reason) {
         assertThat(apply(command))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        CommandOutcome.Refused.class,
                         refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 

@@ -3,8 +3,8 @@ package org.gridspace.server.engine;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.TransactionEffect;
 
 /** Applies commands to an engine and records all of its output. */
@@ -14,7 +14,7 @@ final class Witness implements Completions {
     /** Applies a command and returns the engine's output in order, followed by the time of its next deadline. */
     static List<String> apply(SpaceEngine engine, Command command, long nowMillis) {
         var witness = new Witness();
-        Outcome outcome = engine.apply(command, nowMillis, witness);
+        CommandOutcome outcome = engine.apply(command, nowMillis, witness);
         witness.said.add(Deep.text(outcome));
         witness.said.add("next at " + engine.nextDeadlineMillis());
         return witness.said;
@@ -28,7 +28,7 @@ final class Witness implements Completions {
     }
 
     @Override
-    public void completed(Command.Origin request, Outcome outcome) {
+    public void completed(Command.Origin request, CommandOutcome outcome) {
         said.add(Deep.text(request) + Deep.text(outcome));
     }
 

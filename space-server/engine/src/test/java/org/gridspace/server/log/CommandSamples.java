@@ -18,12 +18,12 @@ import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapId;
@@ -47,7 +47,7 @@ final class CommandSamples {
             new EntryType.Level("a.Base", List.of(new EntryType.Field("key", "java.lang.String"))),
             new EntryType.Level("a.Süb", List.of())));
     private static final NewEntry ENTRY = new NewEntry(2, packed("x", null), 60_000);
-    private static final Template TEMPLATE = new Template(
+    private static final EncodedTemplate TEMPLATE = new EncodedTemplate(
             2,
             packed(null, "y"),
             List.of(
@@ -116,7 +116,7 @@ final class CommandSamples {
                 new ServiceCommand.NameClient(5, "shop"),
                 new ServiceCommand.SetClock(new ClockState(750, 5, -1, 300)),
                 new ServiceCommand.RemoveLost(new long[] {7, 300}),
-                new ServiceCommand.ExtendIndex(new Template(3, new byte[] {0}), 0, 300));
+                new ServiceCommand.ExtendIndex(new EncodedTemplate(3, new byte[] {0}), 0, 300));
     }
 
     private static List<Command> ofEntries() {
@@ -126,12 +126,12 @@ final class CommandSamples {
                 ORIGIN.asks(n -> new Request.Withdraw(n, 299)),
                 ORIGIN.asks(n -> new Request.WriteBatch(n, 5, List.of(ENTRY, ENTRY))),
                 ORIGIN.asks(n ->
-                        new Request.TakeBatch(n, 0, List.of(TEMPLATE, new Template(0, new byte[0])), 0, EVER))));
+                        new Request.TakeBatch(n, 0, List.of(TEMPLATE, new EncodedTemplate(0, new byte[0])), 0, EVER))));
         for (MatchKind kind : MatchKind.values()) {
             all.add(ORIGIN.asks(n -> new Request.Match(n, kind, 0, TEMPLATE, EVER, 0)));
         }
         for (Comparison comparison : EnumSet.range(Comparison.NOT_EQUAL, Comparison.AT_LEAST)) {
-            var template = new Template(1, packed("z"), List.of(new Condition(0, comparison, bytes("value"))));
+            var template = new EncodedTemplate(1, packed("z"), List.of(new Condition(0, comparison, bytes("value"))));
             all.add(ORIGIN.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, -1, 5_000)));
         }
         return all;

@@ -16,10 +16,10 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
@@ -90,7 +90,7 @@ final class RandomCommands {
     }
 
     private Operation claimRequest(Class<?> kind, long sequence) {
-        var template = new Template(random.nextInt(10_000), (byte[]) value(byte[].class, byte[].class));
+        var template = new EncodedTemplate(random.nextInt(10_000), (byte[]) value(byte[].class, byte[].class));
         if (kind == ClaimRequest.Claim.class) {
             var retry = new RetryPolicy(random.nextInt(Integer.MAX_VALUE), natural(), natural());
             int most = RequestLimits.CLAIMED_ENTRIES + 1;

@@ -1,6 +1,6 @@
 package org.gridspace.server.access;
 
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Refusal;
 
 /** Reports that access control has refused a request. The request had no effect, and may be sent again. */
@@ -17,7 +17,7 @@ public final class AccessRefusedException extends Exception {
     }
 
     /** Creates the refusal that the engine would give. */
-    AccessRefusedException(Outcome.Refused refusal) {
+    AccessRefusedException(CommandOutcome.Refused refusal) {
         this(refusal.reason(), refusal.detail());
     }
 

@@ -15,9 +15,9 @@ import org.gridspace.keys.ServiceIds;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.server.engine.SessionView.StoredEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +104,7 @@ final class Caller {
         return fieldsOf(entry.typeId(), entry.fields());
     }
 
-    EntryFields fieldsOf(Template template) throws AccessRefusedException {
+    EntryFields fieldsOf(EncodedTemplate template) throws AccessRefusedException {
         return fieldsOf(template.typeIdWithoutFlags(), template.fields());
     }
 
@@ -212,8 +212,9 @@ final class Caller {
                 && types.stream().allMatch(type -> classifier.classify(type).kind() == EntryKind.JOB);
     }
 
-    Template withoutJobEntries(Template template) {
-        return new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions());
+    EncodedTemplate withoutJobEntries(EncodedTemplate template) {
+        return new EncodedTemplate(
+                template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions());
     }
 
     AccessRefusedException lacks(Right right) {

@@ -1,8 +1,8 @@
 package org.gridspace.server.access;
 
 import java.util.List;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 
 /** Decides which entries one session may write, read and take. Each method throws unless the operation is allowed. */
@@ -30,7 +30,7 @@ interface EntryRules {
      *
      * @return the template to use instead, which may match fewer entries
      */
-    Template checkTemplate(Template template, Use use) throws AccessRefusedException;
+    EncodedTemplate checkTemplate(EncodedTemplate template, Use use) throws AccessRefusedException;
 
     /** Checks a batch take, and returns the request to execute instead, which may take fewer entries. */
     Request.TakeBatch checkBatch(Request.TakeBatch batch) throws AccessRefusedException;

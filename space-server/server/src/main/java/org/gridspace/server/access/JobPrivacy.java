@@ -7,10 +7,10 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.server.engine.SessionView.StoredEntry;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 
 /**
  * Keeps the {@linkplain EntryKind#hasContents contents} of other owners' jobs from a member that lacks
@@ -23,7 +23,7 @@ record JobPrivacy(Caller caller) {
     }
 
     /** Returns whether a template could select contents of another owner's job that the member may not read. */
-    boolean forbids(Template template) throws AccessRefusedException {
+    boolean forbids(EncodedTemplate template) throws AccessRefusedException {
         return !readsAll() && isForeign(caller.fieldsOf(template));
     }
 
@@ -38,15 +38,15 @@ record JobPrivacy(Caller caller) {
     }
 
     /** Returns the template to read with, which skips job entries if it would also match all others. */
-    Template narrowed(Template template) throws AccessRefusedException {
+    EncodedTemplate narrowed(EncodedTemplate template) throws AccessRefusedException {
         EntryFields fields = caller.fieldsOf(template);
         requireReadable(fields);
         return !readsAll() && fields.kind() == EntryKind.SUPERTYPE ? caller.withoutJobEntries(template) : template;
     }
 
-    List<Template> narrowed(List<Template> templates) throws AccessRefusedException {
-        var allowed = new ArrayList<Template>();
-        for (Template template : templates) {
+    List<EncodedTemplate> narrowed(List<EncodedTemplate> templates) throws AccessRefusedException {
+        var allowed = new ArrayList<EncodedTemplate>();
+        for (EncodedTemplate template : templates) {
             allowed.add(narrowed(template));
         }
         return allowed;
@@ -78,10 +78,10 @@ record JobPrivacy(Caller caller) {
     }
 
     /** Empties the logs, timings and details of other owners' past jobs, which every master may remove but not read. */
-    Outcome withoutHistories(Outcome outcome) {
-        return outcome instanceof Outcome.FoundBatch batch
+    CommandOutcome withoutHistories(CommandOutcome outcome) {
+        return outcome instanceof CommandOutcome.FoundBatch batch
                         && batch.entries().stream().anyMatch(this::isHiddenHistory)
-                ? new Outcome.FoundBatch(
+                ? new CommandOutcome.FoundBatch(
                         batch.entries().stream().map(this::emptied).toList())
                 : outcome;
     }

@@ -24,10 +24,10 @@ import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 
 /**
@@ -251,7 +251,7 @@ final class MemberEntryRules implements EntryRules {
     }
 
     @Override
-    public Template checkTemplate(Template template, Use use) throws AccessRefusedException {
+    public EncodedTemplate checkTemplate(EncodedTemplate template, Use use) throws AccessRefusedException {
         if (use == Use.READ && caller.has(Right.READ) && !privacy.forbids(template)) {
             return privacy.narrowed(template);
         }
@@ -264,7 +264,8 @@ final class MemberEntryRules implements EntryRules {
         };
     }
 
-    private Template checkWorkerRead(Template template, EntryFields fields) throws AccessRefusedException {
+    private EncodedTemplate checkWorkerRead(EncodedTemplate template, EntryFields fields)
+            throws AccessRefusedException {
         EntryKind kind = fields.kind();
         boolean isNeeded = kind == EntryKind.JOB
                 || fields.isOf(QueuedTaskEntry.class) && selectsLeasableTasks(fields)
@@ -287,7 +288,7 @@ final class MemberEntryRules implements EntryRules {
         return template.has("queue") || caller.controlsJobOf(template);
     }
 
-    private Template checkHold(Template template, EntryFields fields) throws AccessRefusedException {
+    private EncodedTemplate checkHold(EncodedTemplate template, EntryFields fields) throws AccessRefusedException {
         if (fields.kind() != EntryKind.TASK || !caller.has(Right.RUN_JOBS) && caller.controlsJobOf(fields)) {
             checkExclusive(template, fields, Right.TAKE);
             caller.require(Right.TRANSACTIONS);
@@ -307,7 +308,8 @@ final class MemberEntryRules implements EntryRules {
     }
 
     /** Checks an operation that removes the matching entries or keeps others from taking them. */
-    private Template checkExclusive(Template template, EntryFields fields, Right right) throws AccessRefusedException {
+    private EncodedTemplate checkExclusive(EncodedTemplate template, EntryFields fields, Right right)
+            throws AccessRefusedException {
         caller.require(right);
         EntryKind kind = fields.kind();
         boolean isAllowed = kind == EntryKind.APPLICATION
@@ -320,7 +322,7 @@ final class MemberEntryRules implements EntryRules {
         return withoutJobEntries(template, fields);
     }
 
-    private Template withoutJobEntries(Template template, EntryFields fields) {
+    private EncodedTemplate withoutJobEntries(EncodedTemplate template, EntryFields fields) {
         return fields.kind() == EntryKind.SUPERTYPE ? caller.withoutJobEntries(template) : template;
     }
 
@@ -332,10 +334,10 @@ final class MemberEntryRules implements EntryRules {
     @Override
     public Request.TakeBatch checkBatch(Request.TakeBatch batch) throws AccessRefusedException {
         long maxEntries = batch.maxEntries();
-        List<Template> templates = new ArrayList<>();
-        for (Template template : batch.templates()) {
+        List<EncodedTemplate> templates = new ArrayList<>();
+        for (EncodedTemplate template : batch.templates()) {
             EntryFields fields = caller.fieldsOf(template);
-            List<Template> subtasks = ownSubtasks(template, fields);
+            List<EncodedTemplate> subtasks = ownSubtasks(template, fields);
             long excess = batch.timeoutMillis() == 0 ? excessHistory(template, fields) : 0;
             if (!subtasks.isEmpty()) {
                 templates.addAll(subtasks);
@@ -354,7 +356,7 @@ final class MemberEntryRules implements EntryRules {
     }
 
     /** Restricts a worker's template for the subtasks of a parent to the descendants of the tasks that it holds. */
-    private List<Template> ownSubtasks(Template template, EntryFields fields) {
+    private List<EncodedTemplate> ownSubtasks(EncodedTemplate template, EntryFields fields) {
         if (fields.kind() != EntryKind.TASK
                 || !fields.has("parent")
                 || !fields.isSmall()
@@ -367,7 +369,8 @@ final class MemberEntryRules implements EntryRules {
                 .filter(Objects::nonNull)
                 .filter(root -> !fields.has("root") || fields.has("root", root))
                 .distinct()
-                .map(root -> new Template(template.typeId(), fields.packedWith("root", root), template.conditions()))
+                .map(root ->
+                        new EncodedTemplate(template.typeId(), fields.packedWith("root", root), template.conditions()))
                 .toList();
     }
 
@@ -375,7 +378,7 @@ final class MemberEntryRules implements EntryRules {
      * Returns how many of the oldest entries of past jobs any master may remove, or 0 if the template selects
      * anything else.
      */
-    private long excessHistory(Template template, EntryFields fields) throws AccessRefusedException {
+    private long excessHistory(EncodedTemplate template, EntryFields fields) throws AccessRefusedException {
         History history = HISTORIES.get(fields.kind());
         if (history == null
                 || !caller.has(Right.TAKE)

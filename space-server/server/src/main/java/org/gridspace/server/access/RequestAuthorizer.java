@@ -9,10 +9,10 @@ import org.gridspace.keys.Member;
 import org.gridspace.server.access.EntryRules.Use;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
@@ -140,7 +140,7 @@ public final class RequestAuthorizer {
     }
 
     /** Returns the outcome to send for a request that was allowed. */
-    public Outcome visible(Outcome outcome) {
+    public CommandOutcome visible(CommandOutcome outcome) {
         return privacy.withoutHistories(outcome);
     }
 
@@ -197,7 +197,7 @@ public final class RequestAuthorizer {
         } else {
             use = match.transaction() == 0 ? Use.READ : Use.READ_AND_LOCK;
         }
-        Template allowed = entries.checkTemplate(match.template(), use);
+        EncodedTemplate allowed = entries.checkTemplate(match.template(), use);
         return new Request.Match(
                 match.sequence(),
                 match.kind(),
@@ -296,9 +296,9 @@ public final class RequestAuthorizer {
     }
 
     private Request checkListing(Request.OpenContents open) throws AccessRefusedException {
-        List<Template> allowed = new ArrayList<>();
+        List<EncodedTemplate> allowed = new ArrayList<>();
         if (open.transaction() != 0) {
-            for (Template template : open.templates()) {
+            for (EncodedTemplate template : open.templates()) {
                 allowed.add(entries.checkTemplate(template, Use.READ_AND_LOCK));
             }
         } else if (isJobList(open.templates()) || isSampleOfHolders(open)) {
@@ -318,8 +318,8 @@ public final class RequestAuthorizer {
     }
 
     /** Returns whether the member is a worker and the templates select nothing but the list of jobs. */
-    private boolean isJobList(List<Template> templates) throws AccessRefusedException {
-        for (Template template : templates) {
+    private boolean isJobList(List<EncodedTemplate> templates) throws AccessRefusedException {
+        for (EncodedTemplate template : templates) {
             if (caller.fieldsOf(template).kind() != EntryKind.JOB) {
                 return false;
             }

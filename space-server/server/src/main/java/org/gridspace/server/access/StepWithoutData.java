@@ -2,7 +2,7 @@ package org.gridspace.server.access;
 
 import java.util.List;
 import org.gridspace.server.engine.SessionView;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
@@ -58,13 +58,13 @@ public final class StepWithoutData {
      * Removes the data from the request's outcome. After a return, the process stays at its epoch. After any other step, it may
      * rely on being up to date, so it must treat all its copies as stale.
      */
-    public Outcome filter(Outcome outcome) {
-        if (!(outcome instanceof Outcome.Synced synced)) {
+    public CommandOutcome filter(CommandOutcome outcome) {
+        if (!(outcome instanceof CommandOutcome.Synced synced)) {
             return outcome;
         }
         HeapNews news = synced.news();
         long epoch = onlyReturns ? request.step().epoch() : news.epoch();
-        return new Outcome.Synced(
+        return new CommandOutcome.Synced(
                 new HeapNews(news.token(), news.signalled(), epoch, !onlyReturns, List.of(), List.of()));
     }
 }

@@ -8,9 +8,9 @@ import org.gridspace.job.TaskQueues;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 
 /**
@@ -99,14 +99,14 @@ final class TaskEntryRules implements EntryRules {
     }
 
     @Override
-    public Template checkTemplate(Template template, Use use) throws AccessRefusedException {
+    public EncodedTemplate checkTemplate(EncodedTemplate template, Use use) throws AccessRefusedException {
         EntryFields fields = caller.fieldsOf(template);
         EntryKind kind = fields.kind();
         boolean hasRoot = kind == EntryKind.TASK || fields.isOf(SubtaskResultEntry.class);
         if (hasRoot && fields.has("subtask") && fields.isSmall()) {
             ByteBuffer root = task().rootNumber();
             if (root != null) {
-                return new Template(template.typeId(), fields.packedWith("root", root), template.conditions());
+                return new EncodedTemplate(template.typeId(), fields.packedWith("root", root), template.conditions());
             }
         } else if (kind == EntryKind.PROGRESS && use == Use.READ || mayChange(fields)) {
             return template;
@@ -116,8 +116,8 @@ final class TaskEntryRules implements EntryRules {
 
     @Override
     public Request.TakeBatch checkBatch(Request.TakeBatch batch) throws AccessRefusedException {
-        List<Template> templates = new ArrayList<>();
-        for (Template template : batch.templates()) {
+        List<EncodedTemplate> templates = new ArrayList<>();
+        for (EncodedTemplate template : batch.templates()) {
             templates.add(checkTemplate(template, Use.TAKE));
         }
         return new Request.TakeBatch(

@@ -21,7 +21,7 @@ import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.keys.ProcessCredentials;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.log.MemoryLog;
@@ -152,7 +152,7 @@ public final class EmbeddedSpace implements InProcessSpace, AutoCloseable {
         }
     }
 
-    private void submit(TwoPhaseCommitCommand command, Consumer<Outcome> receiver) {
+    private void submit(TwoPhaseCommitCommand command, Consumer<CommandOutcome> receiver) {
         run(() -> service.submit(command, receiver));
     }
 

@@ -26,7 +26,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.insight.Answer;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
@@ -268,7 +268,7 @@ final class SpaceEventLoop implements LocalReplica {
      * Submits a transaction command that does not originate from a client connection. May be called on any thread. Does
      * nothing once the event loop has stopped.
      */
-    void submit(TwoPhaseCommitCommand command, Consumer<Outcome> receiver) {
+    void submit(TwoPhaseCommitCommand command, Consumer<CommandOutcome> receiver) {
         enter(() -> service.submit(command, receiver), command);
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds, starts and stops the Ratis server of a host, and adds and removes its Raft groups. Thread-safe. */
 final class RatisServer {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.server.replication.RaftHost");
+    private static final Logger LOG = System.getLogger(RatisServer.class.getName());
 
     /** Ratis waits without a limit for its gRPC server, which in rare cases never terminates. */
     private static final long CLOSE_TIMEOUT_MILLIS = 30_000;

@@ -9,9 +9,9 @@ import org.gridspace.server.engine.command.HeapChangeSizeEstimator;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
@@ -76,7 +76,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return other(sum, bytes);
     }
 
-    private static long bytes(List<Template> templates) {
+    private static long bytes(List<EncodedTemplate> templates) {
         long sum = 0;
         for (int i = 0; i < templates.size(); i++) {
             sum += bytes(templates.get(i));
@@ -84,7 +84,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return sum;
     }
 
-    private static long bytes(Template template) {
+    private static long bytes(EncodedTemplate template) {
         long sum = template.fields().length;
         for (Condition condition : template.conditions()) {
             sum += condition.value().length;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.UnaryOperator;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
@@ -21,7 +21,7 @@ final class ReplyQueue {
     private static final long GROUP_BYTES = 1 << 20;
 
     private final ReplyChannel port;
-    private final ValueReader reader;
+    private final ReplyValueReader reader;
     private final Queue<Waiting> waiting = new ArrayDeque<>(0);
     private long waitingBytes;
     private long eventBytes;
@@ -30,9 +30,9 @@ final class ReplyQueue {
     private boolean isClosed;
 
     /** @param eventBytes the memory that an event occupies, or 0 for the reply to a request */
-    private record Waiting(ValueReader.PendingReply reply, long bytes, long eventBytes, boolean isOnDisk) {}
+    private record Waiting(ReplyValueReader.PendingReply reply, long bytes, long eventBytes, boolean isOnDisk) {}
 
-    ReplyQueue(ReplyChannel port, ValueReader reader) {
+    ReplyQueue(ReplyChannel port, ReplyValueReader reader) {
         this.port = port;
         this.reader = reader;
     }
@@ -45,9 +45,9 @@ final class ReplyQueue {
         }
     }
 
-    void send(long sequence, Outcome outcome, long nowMillis) {
-        boolean isOnDisk = outcome instanceof Outcome.Retained found && ReplyTranslator.hasHeads(found);
-        if (outcome instanceof Outcome.Retained found && (isOnDisk || isHeldUp())) {
+    void send(long sequence, CommandOutcome outcome, long nowMillis) {
+        boolean isOnDisk = outcome instanceof CommandOutcome.Retained found && ReplyTranslator.hasHeads(found);
+        if (outcome instanceof CommandOutcome.Retained found && (isOnDisk || isHeldUp())) {
             add(new Waiting(
                     whole -> ReplyTranslator.of(sequence, outcome, nowMillis, whole),
                     FoundEntry.OVERHEAD_BYTES + found.bytes(),
@@ -123,7 +123,7 @@ final class ReplyQueue {
         }
     }
 
-    private ValueReader.PendingReply removeNext() {
+    private ReplyValueReader.PendingReply removeNext() {
         Waiting next = waiting.remove();
         waitingBytes -= next.bytes;
         eventBytes -= next.eventBytes;
@@ -132,7 +132,7 @@ final class ReplyQueue {
 
     private void readGroup() {
         isReading = true;
-        var group = new ArrayList<ValueReader.PendingReply>();
+        var group = new ArrayList<ReplyValueReader.PendingReply>();
         long before = waitingBytes;
         while (!waiting.isEmpty() && before - waitingBytes < GROUP_BYTES) {
             group.add(removeNext());

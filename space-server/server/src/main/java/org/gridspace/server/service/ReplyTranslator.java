@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.wire.Reply;
@@ -16,40 +16,40 @@ final class ReplyTranslator {
     private ReplyTranslator() {}
 
     /**
-     * Returns the reply for an outcome other than {@link Outcome.Blocked}. {@code nowMillis} is used to convert lease
+     * Returns the reply for an outcome other than {@link CommandOutcome.Blocked}. {@code nowMillis} is used to convert lease
      * expiry times into remaining durations.
      *
      * @param whole returns the entry with all its values, given an entry or its head
      */
-    static Reply of(long sequence, Outcome outcome, long nowMillis, UnaryOperator<FoundEntry> whole) {
-        if (outcome instanceof Outcome.Found found) {
+    static Reply of(long sequence, CommandOutcome outcome, long nowMillis, UnaryOperator<FoundEntry> whole) {
+        if (outcome instanceof CommandOutcome.Found found) {
             byte[] fields = whole.apply(found.entry()).wholeFields();
             return new Reply.Found(sequence, found.entryId(), found.typeId(), fields, found.transaction());
-        } else if (outcome instanceof Outcome.Written written) {
+        } else if (outcome instanceof CommandOutcome.Written written) {
             return new Reply.Written(
                     sequence, written.entryId(), remainingMillis(written.expiresAtMillis(), nowMillis));
-        } else if (outcome instanceof Outcome.NothingFound) {
+        } else if (outcome instanceof CommandOutcome.NothingFound) {
             return new Reply.NothingFound(sequence);
-        } else if (outcome instanceof Outcome.Done) {
+        } else if (outcome instanceof CommandOutcome.Done) {
             return new Reply.Done(sequence);
-        } else if (outcome instanceof Outcome.Refused refused) {
+        } else if (outcome instanceof CommandOutcome.Refused refused) {
             return new Reply.Refused(sequence, refused.reason(), refused.detail());
-        } else if (outcome instanceof Outcome.Withdrawn) {
+        } else if (outcome instanceof CommandOutcome.Withdrawn) {
             return new Reply.Withdrawn(sequence);
         }
         return ofRareOutcome(sequence, outcome, nowMillis, whole);
     }
 
     /** Returns whether an outcome has entries that are on disk. */
-    static boolean hasHeads(Outcome.Retained outcome) {
-        if (outcome instanceof Outcome.Found found) {
+    static boolean hasHeads(CommandOutcome.Retained outcome) {
+        if (outcome instanceof CommandOutcome.Found found) {
             return found.entry().stored() != null;
-        } else if (outcome instanceof Outcome.Attempted attempted) {
+        } else if (outcome instanceof CommandOutcome.Attempted attempted) {
             return hasHeads(attempted.entries(), AttemptedEntry::entry);
-        } else if (outcome instanceof Outcome.FoundBatch found) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch found) {
             return hasHeads(found.entries(), entry -> entry);
         }
-        return outcome instanceof Outcome.ContentsPage page && hasHeads(page.entries(), entry -> entry);
+        return outcome instanceof CommandOutcome.ContentsPage page && hasHeads(page.entries(), entry -> entry);
     }
 
     private static <T> boolean hasHeads(List<T> items, Function<T, FoundEntry> entryOf) {
@@ -76,64 +76,64 @@ final class ReplyTranslator {
     }
 
     private static Reply ofRareOutcome(
-            long sequence, Outcome outcome, long nowMillis, UnaryOperator<FoundEntry> whole) {
-        if (outcome instanceof Outcome.Committed committed) {
+            long sequence, CommandOutcome outcome, long nowMillis, UnaryOperator<FoundEntry> whole) {
+        if (outcome instanceof CommandOutcome.Committed committed) {
             return new Reply.Committed(sequence, committed.entryIds());
-        } else if (outcome instanceof Outcome.Attempted attempted) {
+        } else if (outcome instanceof CommandOutcome.Attempted attempted) {
             return new Reply.Attempted(sequence, allAttempted(attempted.entries(), whole));
-        } else if (outcome instanceof Outcome.WrittenBatch written) {
+        } else if (outcome instanceof CommandOutcome.WrittenBatch written) {
             long[] leases = new long[written.entryIds().length];
             Arrays.setAll(leases, i -> remainingMillis(written.expiresAtMillis()[i], nowMillis));
             return new Reply.WrittenBatch(sequence, written.entryIds(), leases);
-        } else if (outcome instanceof Outcome.FoundBatch found) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch found) {
             return new Reply.FoundBatch(sequence, all(found.entries(), whole));
-        } else if (outcome instanceof Outcome.ContentsPage page) {
+        } else if (outcome instanceof CommandOutcome.ContentsPage page) {
             return new Reply.ContentsPage(
                     sequence,
                     page.contents(),
                     remainingMillis(page.expiresAtMillis(), nowMillis),
                     page.last(),
                     all(page.entries(), whole));
-        } else if (outcome instanceof Outcome.Registered registered) {
+        } else if (outcome instanceof CommandOutcome.Registered registered) {
             return new Reply.Registered(
                     sequence,
                     registered.registration(),
                     registered.sequenceNumber(),
                     remainingMillis(registered.expiresAtMillis(), nowMillis));
-        } else if (outcome instanceof Outcome.Inherited inherited) {
+        } else if (outcome instanceof CommandOutcome.Inherited inherited) {
             return new Reply.Inherited(sequence, inherited.registrations());
-        } else if (outcome instanceof Outcome.Granted granted) {
+        } else if (outcome instanceof CommandOutcome.Granted granted) {
             return new Reply.Granted(sequence, remainingMillis(granted.expiresAtMillis(), nowMillis));
-        } else if (outcome instanceof Outcome.Counted counted) {
+        } else if (outcome instanceof CommandOutcome.Counted counted) {
             return new Reply.Counted(sequence, counted.counts());
-        } else if (outcome instanceof Outcome.Begun begun) {
+        } else if (outcome instanceof CommandOutcome.Begun begun) {
             return new Reply.Begun(sequence, begun.transaction(), remainingMillis(begun.expiresAtMillis(), nowMillis));
-        } else if (outcome instanceof Outcome.Settled settled) {
+        } else if (outcome instanceof CommandOutcome.Settled settled) {
             return new Reply.Settled(sequence, settled.state(), settled.complete());
-        } else if (outcome instanceof Outcome.Enlisted enlisted) {
+        } else if (outcome instanceof CommandOutcome.Enlisted enlisted) {
             return new Reply.Enlisted(sequence, enlisted.transaction());
-        } else if (outcome instanceof Outcome.StateIs is) {
+        } else if (outcome instanceof CommandOutcome.StateIs is) {
             return new Reply.StateIs(sequence, is.state());
         }
         return ofSessionLockOrHeap(sequence, outcome);
     }
 
-    private static Reply ofSessionLockOrHeap(long sequence, Outcome outcome) {
-        if (outcome instanceof Outcome.SessionOpened opened) {
+    private static Reply ofSessionLockOrHeap(long sequence, CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.SessionOpened opened) {
             return new Reply.SessionOpened(sequence, opened.leaseMillis());
-        } else if (outcome instanceof Outcome.TypeDefined defined) {
+        } else if (outcome instanceof CommandOutcome.TypeDefined defined) {
             return new Reply.TypeDefined(sequence, defined.typeId());
-        } else if (outcome instanceof Outcome.TypeIs typeIs) {
+        } else if (outcome instanceof CommandOutcome.TypeIs typeIs) {
             return new Reply.TypeIs(sequence, typeIs.type());
-        } else if (outcome instanceof Outcome.LockGranted granted) {
+        } else if (outcome instanceof CommandOutcome.LockGranted granted) {
             return new Reply.LockGranted(sequence, granted.token(), granted.signalled());
-        } else if (outcome instanceof Outcome.Synced synced) {
+        } else if (outcome instanceof CommandOutcome.Synced synced) {
             return new Reply.Synced(sequence, synced.news());
-        } else if (outcome instanceof Outcome.HeapRead read) {
+        } else if (outcome instanceof CommandOutcome.HeapRead read) {
             return new Reply.HeapRead(sequence, read.stretch());
-        } else if (outcome instanceof Outcome.HeapIs found) {
+        } else if (outcome instanceof CommandOutcome.HeapIs found) {
             return new Reply.HeapIs(sequence, found.heap());
-        } else if (outcome instanceof Outcome.Census census) {
+        } else if (outcome instanceof CommandOutcome.Census census) {
             return new Reply.Census(
                     sequence,
                     census.counts().stream()

@@ -20,9 +20,9 @@ import org.gridspace.server.access.Right;
 import org.gridspace.server.access.StepWithoutData;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.Refusal;
@@ -383,7 +383,9 @@ public final class SessionConnection {
                         renewal,
                         (outcome, now) -> answer(
                                 sequence,
-                                outcome instanceof Outcome.Refused ? outcome : new Outcome.Refused(reason, detail),
+                                outcome instanceof CommandOutcome.Refused
+                                        ? outcome
+                                        : new CommandOutcome.Refused(reason, detail),
                                 now)));
     }
 
@@ -501,8 +503,8 @@ public final class SessionConnection {
         }
     }
 
-    void answer(long sequence, Outcome outcome, long nowMillis) {
-        if (!(outcome instanceof Outcome.Blocked) && state != State.OVER) {
+    void answer(long sequence, CommandOutcome outcome, long nowMillis) {
+        if (!(outcome instanceof CommandOutcome.Blocked) && state != State.OVER) {
             replies.send(sequence, authorizer == null ? outcome : authorizer.visible(outcome), nowMillis);
         }
     }
@@ -533,7 +535,7 @@ public final class SessionConnection {
         service.submit(command, counted(command, (outcome, now) -> {
             if (state != State.OPENING) {
                 openedTooLate(outcome);
-            } else if (outcome instanceof Outcome.SessionOpened opened) {
+            } else if (outcome instanceof CommandOutcome.SessionOpened opened) {
                 state = State.ATTACHED;
                 session = opened.session();
                 attachment = opened.attachment();
@@ -561,8 +563,8 @@ public final class SessionConnection {
     }
 
     /** Detaches a session whose connection closed while the session was being opened. */
-    private void openedTooLate(Outcome outcome) {
-        if (outcome instanceof Outcome.SessionOpened opened) {
+    private void openedTooLate(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.SessionOpened opened) {
             service.submit(
                     new IdempotentCommand.DetachSession(opened.session(), opened.attachment()), (done, now) -> {});
         }

@@ -24,9 +24,9 @@ import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionCallHandler;
 import org.gridspace.server.engine.command.TransactionEffect;
@@ -56,7 +56,7 @@ public final class SpaceService {
     private final MemoryAdmissionControl admission;
     private final InspectionScheduler inspections;
     private final DeadlineTimer deadlines;
-    private final ValueReader valueReader;
+    private final ReplyValueReader valueReader;
     private IndexSteps indexSteps = new IndexSteps(this);
     private SpaceEngine engine;
     private SpaceUsage usage;
@@ -137,7 +137,7 @@ public final class SpaceService {
         this.quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
         this.log = log.apply(new ReplicaAdapter());
         this.admission = new MemoryAdmissionControl(permits.space(), room, memory, this.log, this::nowMillis);
-        this.valueReader = new ValueReader(this.log, () -> engine.values());
+        this.valueReader = new ReplyValueReader(this.log, () -> engine.values());
         this.clockReplication = new ClockReplication(permits.space(), clock, hostClock, this.log);
         inspections.reportOn(this.log, admission);
         inspections.begin(engine);
@@ -235,7 +235,7 @@ public final class SpaceService {
     }
 
     /** Submits a transaction command that does not originate from a client connection. */
-    public void submit(TwoPhaseCommitCommand command, Consumer<Outcome> receiver) {
+    public void submit(TwoPhaseCommitCommand command, Consumer<CommandOutcome> receiver) {
         submit((Command) command, (outcome, now) -> receiver.accept(outcome));
     }
 
@@ -291,7 +291,7 @@ public final class SpaceService {
         return now + clock.observe(now).trustedAheadMillis();
     }
 
-    ValueReader valueReader() {
+    ReplyValueReader valueReader() {
         return valueReader;
     }
 
@@ -326,7 +326,7 @@ public final class SpaceService {
             return;
         }
         log.confirmLeadership(() -> {
-            Outcome answer = engine.nextDeadlineMillis() > nowMillis() ? engine.answerReadOnly(command) : null;
+            CommandOutcome answer = engine.nextDeadlineMillis() > nowMillis() ? engine.answerReadOnly(command) : null;
             if (answer == null) {
                 submit(command, receiver);
             } else {
@@ -437,13 +437,13 @@ public final class SpaceService {
         }
     }
 
-    private Outcome apply(Command command, long nowMillis) {
+    private CommandOutcome apply(Command command, long nowMillis) {
         applyingAtMillis = nowMillis;
         attaching = command instanceof ServiceCommand.AttachSession || command instanceof ServiceCommand.OpenSession;
         eventsWhileAttaching.clear();
         int level = engine.level();
         inspections.applying(engine, nowMillis);
-        Outcome outcome = engine.apply(command, nowMillis, completions);
+        CommandOutcome outcome = engine.apply(command, nowMillis, completions);
         inspections.clients().applied(command, nowMillis, engine);
         if (engine.level() != level) {
             attached.values().forEach(SessionConnection::sendVersion);
@@ -472,7 +472,7 @@ public final class SpaceService {
     /** Receives the calls from the log. */
     private final class ReplicaAdapter implements CommandLog.Replica {
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return SpaceService.this.apply(command, nowMillis);
         }
 
@@ -565,7 +565,7 @@ public final class SpaceService {
     /** Passes the engine's completions, events and effects to the connection or handler concerned. */
     private final class CompletionDispatcher implements Completions {
         @Override
-        public void completed(Command.Origin request, Outcome outcome) {
+        public void completed(Command.Origin request, CommandOutcome outcome) {
             SessionConnection attachment = attached.get(request.session());
             if (attachment != null) {
                 attachment.answer(request.sequence(), outcome, applyingAtMillis);

@@ -1,7 +1,7 @@
 package org.gridspace.server.transaction;
 
 import java.util.function.Consumer;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 
 /** Submits transaction commands to the service of a space. Thread-safe. */
@@ -11,5 +11,5 @@ public interface CommandSubmitter {
      * Submits a command. The receiver gets the outcome on the service's thread, or is never called if the space closes
      * first.
      */
-    void submit(TwoPhaseCommitCommand command, Consumer<Outcome> receiver);
+    void submit(TwoPhaseCommitCommand command, Consumer<CommandOutcome> receiver);
 }

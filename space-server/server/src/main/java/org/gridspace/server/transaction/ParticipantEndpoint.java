@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import net.jini.core.transaction.UnknownTransactionException;
 import net.jini.core.transaction.server.TransactionManager;
 import net.jini.core.transaction.server.TransactionParticipant;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 
 /**
@@ -49,7 +49,7 @@ final class ParticipantEndpoint implements TransactionParticipant {
 
     private int prepare(long id, boolean commit) throws UnknownTransactionException, RemoteException {
         if (!(outcome(new TwoPhaseCommitCommand.PrepareForeign(manager, id, commit))
-                instanceof Outcome.Promised promised)) {
+                instanceof CommandOutcome.Promised promised)) {
             throw new RemoteException("the space did not answer whether it can commit the transaction");
         }
         return switch (promised.vote()) {
@@ -60,12 +60,12 @@ final class ParticipantEndpoint implements TransactionParticipant {
         };
     }
 
-    private Outcome outcome(TwoPhaseCommitCommand command) throws UnknownTransactionException, RemoteException {
-        var answer = new CompletableFuture<Outcome>();
+    private CommandOutcome outcome(TwoPhaseCommitCommand command) throws UnknownTransactionException, RemoteException {
+        var answer = new CompletableFuture<CommandOutcome>();
         port.submit(command, answer::complete);
         try {
-            Outcome outcome = answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (outcome instanceof Outcome.Refused refused) {
+            CommandOutcome outcome = answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (outcome instanceof CommandOutcome.Refused refused) {
                 throw new UnknownTransactionException(refused.detail());
             }
             return outcome;

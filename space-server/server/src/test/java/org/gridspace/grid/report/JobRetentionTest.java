@@ -73,11 +73,11 @@ class JobRetentionTest {
 
         new JobRetention(client, OWN).renewTimings().get();
 
-        long now = client.onlooker()
+        long now = client.queries()
                 .look(new Question.Time(), Answer.Time.class)
                 .get()
                 .nowMillis();
-        assertThat(client.onlooker()
+        assertThat(client.queries()
                         .look(new Question.Browse(Filter.ALL, 0, false, 10), Answer.Page.class)
                         .get()
                         .rows())

@@ -19,9 +19,9 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.code.TaskOutcomeSerializer;
@@ -59,21 +59,21 @@ class LargeResultFetcherTest {
 
     private final CountDownLatch tried = new CountDownLatch(1);
     private SpaceServer server;
-    private Pieces pieces;
+    private BlobClient blobClient;
     private ResultReader reader;
 
     @BeforeEach
     void start() throws IOException {
         server = SpaceServer.start(new SpaceServerConfig(
                 "large", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard(), false, folder));
-        pieces = new Pieces(this::connect);
+        blobClient = new BlobClient(this::connect);
         reader = new ResultReader(
-                new JobAllowLists(Set.of(), List.of()), JobTrust.MAX_RESULT_BYTES, pieces, new JobWarnings(false));
+                new JobAllowLists(Set.of(), List.of()), JobTrust.MAX_RESULT_BYTES, blobClient, new JobWarnings(false));
     }
 
     @AfterEach
     void stop() {
-        pieces.close();
+        blobClient.close();
         server.close();
     }
 
@@ -91,7 +91,7 @@ class LargeResultFetcherTest {
     /** Stores a result as a worker does, and leaves no connection open. */
     private ResultEntry stored() throws IOException {
         ResultEntry result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.STORED);
-        var workers = new Pieces(this::connect);
+        var workers = new BlobClient(this::connect);
         try (BlobOutputStream out = workers.store()) {
             out.write(TaskOutcomeSerializer.of(VALUE));
             result.value = out.finish().toByteArray();
@@ -144,7 +144,8 @@ class LargeResultFetcherTest {
     @Test
     void complete_untrustedResultOverTheLimit_isRefusedWithTheOption() throws Exception {
         ResultEntry result = stored();
-        var strict = new ResultReader(new JobAllowLists(Set.of(), List.of()), 1 << 10, pieces, new JobWarnings(false));
+        var strict =
+                new ResultReader(new JobAllowLists(Set.of(), List.of()), 1 << 10, blobClient, new JobWarnings(false));
         TaskFuture<Object> trusted = new TaskFuture<>(() -> "local", Runnable::run);
 
         strict.complete(future, result, false);
@@ -174,7 +175,7 @@ class LargeResultFetcherTest {
     }
 
     private BlobReference store(byte[] bytes) throws IOException {
-        try (BlobOutputStream out = pieces.store()) {
+        try (BlobOutputStream out = blobClient.store()) {
             out.write(bytes);
             return out.finish();
         }
@@ -183,7 +184,7 @@ class LargeResultFetcherTest {
     @Test
     void complete_resultIsGone_saysSo() throws Exception {
         ResultEntry result = stored();
-        pieces.drop(BlobReference.of(result.value));
+        blobClient.drop(BlobReference.of(result.value));
         reader.complete(future, result, false);
         assertThatThrownBy(future::get)
                 .cause()
@@ -227,7 +228,7 @@ class LargeResultFetcherTest {
 
     @Test
     void enqueue_resultsThatMayEachFillTheHeap_areReadInTurn() throws Exception {
-        var fetcher = new LargeResultFetcher(pieces);
+        var fetcher = new LargeResultFetcher(blobClient);
         var first = new CompletableFuture<Void>();
         var second = new CompletableFuture<Boolean>();
         fetcher.enqueue(Integer.MAX_VALUE, () -> {

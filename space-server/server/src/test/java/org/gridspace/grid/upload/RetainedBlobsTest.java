@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -52,7 +52,7 @@ class RetainedBlobsTest {
         SpaceClient first = startSpace();
         restarted = startSpace();
         file = Files.writeString(folder.resolve("library.jar"), "original");
-        try (BlobOutputStream out = first.pieces().store()) {
+        try (BlobOutputStream out = first.blobClient().store()) {
             Files.copy(file, out);
             stored = out.finish();
         }
@@ -87,7 +87,7 @@ class RetainedBlobsTest {
 
             homeless.restore(restarted, true);
 
-            assertThat(restarted.pieces().read(small)).hasContent("s");
+            assertThat(restarted.blobClient().read(small)).hasContent("s");
         }
     }
 
@@ -103,7 +103,7 @@ class RetainedBlobsTest {
 
             homeless.restore(restarted, false);
 
-            assertThat(restarted.pieces().renew(storing.get().reference())).isTrue();
+            assertThat(restarted.blobClient().renew(storing.get().reference())).isTrue();
         }
     }
 
@@ -113,7 +113,7 @@ class RetainedBlobsTest {
 
         blobs.restore(restarted, true);
 
-        assertThat(restarted.pieces().read(stored)).hasContent("original");
+        assertThat(restarted.blobClient().read(stored)).hasContent("original");
     }
 
     @Test
@@ -132,7 +132,7 @@ class RetainedBlobsTest {
 
         blobs.restore(restarted, true);
 
-        assertThat(restarted.pieces().read(stored)).hasContent("original");
+        assertThat(restarted.blobClient().read(stored)).hasContent("original");
     }
 
     @Test
@@ -155,7 +155,7 @@ class RetainedBlobsTest {
 
         blobs.restore(restarted, true);
 
-        assertThat(restarted.pieces().renew(stored)).isFalse();
-        assertThat(restarted.pieces().read(other)).hasContent("d");
+        assertThat(restarted.blobClient().renew(stored)).isFalse();
+        assertThat(restarted.blobClient().read(other)).hasContent("d");
     }
 }

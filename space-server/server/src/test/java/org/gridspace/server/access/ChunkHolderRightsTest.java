@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.UUID;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.keys.Role;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +38,7 @@ class ChunkHolderRightsTest extends JobScenario {
 
     private static Reply list(RawSession session, ChunkHolderEntry template, int maxEntries, int pageSize)
             throws Exception {
-        List<Template> templates = List.of(session.template(template));
+        List<EncodedTemplate> templates = List.of(session.template(template));
         return session.ask(n -> new Request.OpenContents(n, 0, templates, LONG, maxEntries, pageSize));
     }
 

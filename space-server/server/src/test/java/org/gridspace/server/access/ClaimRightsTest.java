@@ -28,10 +28,10 @@ import org.gridspace.job.ControlEntry;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
@@ -57,7 +57,7 @@ class ClaimRightsTest extends JobScenario {
     }
 
     /** Returns each request under a name that includes the rights that it needs. */
-    private static Map<String, LongFunction<Request>> requests(Template template, NewEntry entry) {
+    private static Map<String, LongFunction<Request>> requests(EncodedTemplate template, NewEntry entry) {
         var plain = List.of(new ConditionalEntry(entry, LONG, List.of(), null));
         var unless =
                 List.of(new ConditionalEntry(entry, 0, List.of(new ConditionalEntry.Unless(template, true)), null));
@@ -86,7 +86,7 @@ class ClaimRightsTest extends JobScenario {
         return new ClaimRequest.Release(sequence, transaction, ClaimRequest.Release.Kind.REJECTED, 0, "bad");
     }
 
-    private long claim(Template template) throws Exception {
+    private long claim(EncodedTemplate template) throws Exception {
         var claimed = (Reply.Attempted) ada.ask(n -> new ClaimRequest.Claim(n, template, 0, ONCE, 1, 0));
         return claimed.entries().get(0).transaction();
     }
@@ -165,8 +165,8 @@ class ClaimRightsTest extends JobScenario {
     void jobEntries_ofAnotherMember_areNeitherClaimedNorWritten() throws Exception {
         ada.put(task(job, 0));
         RawSession bob = open("bob", Role.USER);
-        Template any = bob.template(PackedEntry.ANY);
-        Template tasks = bob.template(task(job, 0));
+        EncodedTemplate any = bob.template(PackedEntry.ANY);
+        EncodedTemplate tasks = bob.template(task(job, 0));
         NewEntry cancel = bob.newEntry(ControlEntry.cancelJob(job), LONG);
 
         assertThat(bob.ask(n -> new ClaimRequest.Claim(n, any, 0, ONCE, 1, 0))).isInstanceOf(Reply.NothingFound.class);
@@ -177,7 +177,7 @@ class ClaimRightsTest extends JobScenario {
     @Test
     void limitOfEntries_countsDelayedAndDeadOnes() throws Exception {
         rules(AccessRules.DEFAULT.text() + "ada entries=2 render");
-        Template notes = ada.template(new Note());
+        EncodedTemplate notes = ada.template(new Note());
         NewEntry note = ada.newEntry(new Note("a", 1), LONG);
         assertAccepted(ada.ask(n -> new ClaimRequest.WriteAfter(n, note, LONG)));
         ada.put(new Note("b", 2));

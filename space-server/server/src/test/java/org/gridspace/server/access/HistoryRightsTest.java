@@ -10,9 +10,9 @@ import org.gridspace.insight.Question;
 import org.gridspace.insight.Story;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
@@ -37,7 +37,7 @@ class HistoryRightsTest extends JobScenario {
     @Test
     void removedEntry_withoutAdminister_isNeitherShownNorMatched() throws Exception {
         ada.put(new Note("secret", 1));
-        Template notes = ada.template(new Note());
+        EncodedTemplate notes = ada.template(new Note());
         var claimed =
                 (Reply.Attempted) ada.ask(n -> new ClaimRequest.Claim(n, notes, 0, new RetryPolicy(9, 0, 0), 1, 0));
         long claim = claimed.entries().get(0).transaction();

@@ -21,11 +21,11 @@ import org.gridspace.keys.Role;
 import org.gridspace.task.SharedEntry;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.TaskProgress;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -44,7 +44,7 @@ class JobPrivacyTest extends JobScenario {
         return log;
     }
 
-    private static Reply list(RawSession member, Template template) throws Exception {
+    private static Reply list(RawSession member, EncodedTemplate template) throws Exception {
         return member.ask(n -> new Request.OpenContents(n, 0, List.of(template), LONG, 9, 9));
     }
 
@@ -65,7 +65,7 @@ class JobPrivacyTest extends JobScenario {
                 OutputEntry.template(job, 0),
                 log())) {
             ada.put(entry);
-            Template template = member.template(entry);
+            EncodedTemplate template = member.template(entry);
 
             assertDenied(member.read(entry));
             assertDenied(list(member, template));
@@ -148,7 +148,7 @@ class JobPrivacyTest extends JobScenario {
     void waits_ofATrustedWorker_doNotRevealItsQueue() throws Exception {
         QueuedTaskEntry task = QueuedTaskEntry.template(job, 0);
         task.queue = SECRET;
-        Template template = admin.template(task);
+        EncodedTemplate template = admin.template(task);
         admin.send(n -> new Request.Match(n, MatchKind.TAKE, 0, template, LONG, LONG));
         admin.read(spec(job));
 

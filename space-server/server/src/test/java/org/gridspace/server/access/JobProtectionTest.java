@@ -40,11 +40,11 @@ import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.TaskProgress;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -126,7 +126,7 @@ class JobProtectionTest extends JobScenario {
             assertDenied(member.cancel(id));
             assertDenied(member.renew(id));
             if (role != Role.LENDER) {
-                Template template = member.template(entry);
+                EncodedTemplate template = member.template(entry);
                 long transaction = member.begin();
                 assertDenied(member.match(MatchKind.TAKE, transaction, template, 0));
                 assertDenied(member.match(MatchKind.READ, transaction, template, 0));
@@ -145,7 +145,7 @@ class JobProtectionTest extends JobScenario {
         long token = ((Reply.LockGranted) worker.ask(n -> new Request.AcquireLock(n, "lock", 0))).token();
         var guards = List.of(new Request.Guard("lock", token));
         NewEntry cancel = worker.newEntry(ControlEntry.cancelJob(job), LONG);
-        Template any = worker.template(PackedEntry.ANY);
+        EncodedTemplate any = worker.template(PackedEntry.ANY);
         assertDenied(worker.ask(n -> new Request.Guarded(guards, new Request.Write(n, 0, cancel))));
         assertThat(worker.ask(n -> new Request.Guarded(guards, new Request.Match(n, MatchKind.TAKE, 0, any, 0, 0))))
                 .isInstanceOf(Reply.NothingFound.class);
@@ -158,8 +158,8 @@ class JobProtectionTest extends JobScenario {
                 new EntryType(RawSession.pack(new Tile()).type().levels().subList(0, 1));
         var ofJob = new PackedEntry(jobBound, jobField());
         for (PackedEntry supertype : List.of(PackedEntry.ANY, ofJob)) {
-            Template plain = worker.template(supertype);
-            var template = new Template(plain.typeId() | EntryType.ANY_VERSION, plain.fields());
+            EncodedTemplate plain = worker.template(supertype);
+            var template = new EncodedTemplate(plain.typeId() | EntryType.ANY_VERSION, plain.fields());
             ada.put(TaskCheckpoint.template(job, 0));
             long tile = ada.put(tile(job));
             assertThat(((Reply.Found) worker.match(MatchKind.TAKE, 0, template, 0)).entryId())
@@ -204,10 +204,13 @@ class JobProtectionTest extends JobScenario {
         var otherVersion = new PackedEntry(
                 new EntryType(List.of(new EntryType.Level(ThanksEntry.class.getName(), List.of()))), new byte[0]);
         for (PackedEntry imitation : List.of(subclass, otherVersion)) {
-            Template template = user.template(imitation);
+            EncodedTemplate template = user.template(imitation);
             assertDenied(user.ask(n -> new Request.Write(n, 0, new NewEntry(template.typeId(), template.fields(), 1))));
             assertDenied(user.match(
-                    MatchKind.TAKE, 0, new Template(template.typeId() | EntryType.ANY_VERSION, template.fields()), 0));
+                    MatchKind.TAKE,
+                    0,
+                    new EncodedTemplate(template.typeId() | EntryType.ANY_VERSION, template.fields()),
+                    0));
         }
     }
 
@@ -217,17 +220,19 @@ class JobProtectionTest extends JobScenario {
         QueuedTaskEntry secret = task(job, 0);
         secret.queue = "secret";
         ada.put(secret);
-        Template plain = lender.template(QueuedTaskEntry.template(job));
+        EncodedTemplate plain = lender.template(QueuedTaskEntry.template(job));
         int queue = RawSession.pack(secret).type().fields().indexOf(new EntryType.Field("queue", "java.lang.String"));
         var condition = new Condition(queue, Comparison.AT_LEAST, new EntryCodec().encode(""));
-        for (Template template : List.of(plain, new Template(plain.typeId(), plain.fields(), List.of(condition)))) {
+        for (EncodedTemplate template :
+                List.of(plain, new EncodedTemplate(plain.typeId(), plain.fields(), List.of(condition)))) {
             assertDenied(lender.match(MatchKind.READ, 0, template, 0));
             assertDenied(lender.match(MatchKind.TAKE, 0, template, LONG));
             assertDenied(open(Role.WORKER).match(MatchKind.TAKE, 0, template, LONG));
         }
         assertDenied(lender.read(new JobKeyEntry()));
         assertRefused(
-                lender.match(MatchKind.READ, 0, new Template(plain.typeId(), new byte[] {9}), 0), Refusal.BAD_REQUEST);
+                lender.match(MatchKind.READ, 0, new EncodedTemplate(plain.typeId(), new byte[] {9}), 0),
+                Refusal.BAD_REQUEST);
         long lease = ada.lease(QueuedTaskEntry.template(job));
         assertAccepted(ada.commit(lease, TaskResultEntry.of(secret, ResultEntry.Kind.CANCELLED)));
     }
@@ -430,7 +435,7 @@ class JobProtectionTest extends JobScenario {
         UUID old = UUID.randomUUID();
         RawSession member = open(role);
         long entry = admin.put(JobEntry.template(old));
-        Template task = admin.template(RemovedJobEntries.task(old));
+        EncodedTemplate task = admin.template(RemovedJobEntries.task(old));
 
         assertDenied(member.write(JobEntry.template(UUID.randomUUID())));
         assertDenied(member.write(ResultEntry.of(old, 0, ResultEntry.Kind.CANCELLED)));

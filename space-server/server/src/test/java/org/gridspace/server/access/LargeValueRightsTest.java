@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.ChunkNotFoundException;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.client.chunk.ChunkNotFoundException;
 import org.gridspace.job.JobIds;
 import org.gridspace.keys.Role;
 import org.gridspace.vocabulary.ChunkHash;
@@ -21,19 +21,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests who can delete a large value. */
 class LargeValueRightsTest extends JobScenario {
-    private Pieces piecesOf(String name, Role role) throws Exception {
-        return keyed.connect(member(name, role)).pieces();
+    private BlobClient blobClientOf(String name, Role role) throws Exception {
+        return keyed.connect(member(name, role)).blobClient();
     }
 
-    private static BlobReference store(Pieces pieces, String content) throws IOException {
-        try (BlobOutputStream out = pieces.store()) {
+    private static BlobReference store(BlobClient blobClient, String content) throws IOException {
+        try (BlobOutputStream out = blobClient.store()) {
             out.write(content.repeat(300_000).getBytes(UTF_8));
             return out.finish();
         }
     }
 
-    private static boolean exists(Pieces pieces, BlobReference blob) throws IOException {
-        try (InputStream in = pieces.read(blob)) {
+    private static boolean exists(BlobClient blobClient, BlobReference blob) throws IOException {
+        try (InputStream in = blobClient.read(blob)) {
             return in.readAllBytes().length == blob.length();
         } catch (ChunkNotFoundException e) {
             return false;
@@ -43,8 +43,8 @@ class LargeValueRightsTest extends JobScenario {
     @ParameterizedTest
     @EnumSource(names = {"WORKER", "USER"})
     void drop_byAnotherMemberWithTheSameContent_leavesTheValueUntilItsOwnerDropsIt(Role role) throws Exception {
-        Pieces owner = piecesOf("ada", Role.USER);
-        Pieces other = piecesOf("eve", role);
+        BlobClient owner = blobClientOf("ada", Role.USER);
+        BlobClient other = blobClientOf("eve", role);
         BlobReference input = store(owner, "input");
 
         other.drop(input);
@@ -71,14 +71,14 @@ class LargeValueRightsTest extends JobScenario {
             eve.put(task(evesJob, 1));
             lender.lease(task(evesJob, 1));
         }
-        Pieces owner = piecesOf("ada", Role.USER);
+        BlobClient owner = blobClientOf("ada", Role.USER);
         UUID worker = UUID.fromString(workerOf(role));
-        Pieces uploader = piecesOf(role.toString(), role);
+        BlobClient uploader = blobClientOf(role.toString(), role);
         store(uploader.forJob(evesJob), "other");
         BlobReference result = store(uploader.forJob(job), "result");
         BlobReference unmarked = store(uploader, "input");
 
-        Pieces other = piecesOf("eve", Role.USER);
+        BlobClient other = blobClientOf("eve", Role.USER);
         other.dropResult(result, worker, true);
         other.dropResult(unmarked, worker, true);
         assertThat(exists(owner, result)).isTrue();
@@ -90,8 +90,8 @@ class LargeValueRightsTest extends JobScenario {
 
     @Test
     void renew_ofAListThatEndsWithAJobMark_grantsThatJobNothing() throws Exception {
-        Pieces owner = piecesOf("user", Role.USER);
-        Pieces other = piecesOf("ada", Role.USER);
+        BlobClient owner = blobClientOf("user", Role.USER);
+        BlobClient other = blobClientOf("ada", Role.USER);
         BlobReference input = store(owner, "i");
         ByteBuffer names = ByteBuffer.allocate(2 * ChunkHash.BYTES);
         input.root().write(names);
@@ -110,11 +110,11 @@ class LargeValueRightsTest extends JobScenario {
     @Test
     void dropResult_fromAnEarlierRelease_deletesThatOfALenderOrOfTheOwnersWorker() throws Exception {
         submitAndLease(open(Role.LENDER), task(job, 1));
-        BlobReference lent = store(piecesOf("lender", Role.LENDER), "result");
-        Pieces user = piecesOf("user", Role.USER);
+        BlobReference lent = store(blobClientOf("lender", Role.LENDER), "result");
+        BlobClient user = blobClientOf("user", Role.USER);
         BlobReference own = store(user, "other");
 
-        piecesOf("ada", Role.USER).dropResult(lent, UUID.fromString(workerOf(Role.LENDER)), false);
+        blobClientOf("ada", Role.USER).dropResult(lent, UUID.fromString(workerOf(Role.LENDER)), false);
         user.dropResult(own, UUID.fromString(workerOf(Role.USER)), false);
 
         assertThat(exists(user, lent)).isFalse();

@@ -42,12 +42,12 @@ import org.gridspace.task.JobBound;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -206,7 +206,7 @@ class LenderRightsTest extends JobScenario {
     }
 
     private static String allowed(RawSession session, Entry entry, long existing, long lease) throws Exception {
-        List<Template> templates = List.of(session.template(entry));
+        List<EncodedTemplate> templates = List.of(session.template(entry));
         Map<String, Reply> replies = new LinkedHashMap<>();
         replies.put("renew", session.renew(existing));
         replies.put("cancel", session.cancel(existing));
@@ -393,7 +393,7 @@ class LenderRightsTest extends JobScenario {
 
     private void requestsForApplications() throws Exception {
         long id = ada.put(tile(job));
-        Template tile = lender.template(tile(job));
+        EncodedTemplate tile = lender.template(tile(job));
         NewEntry entry = lender.newEntry(tile(job), LONG);
         denied(n -> new Request.DefineType(n, RawSession.pack(new Note()).type()));
         denied(n -> new Request.DescribeType(n, tile.typeId()));
@@ -404,7 +404,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new Request.CutShort(n, true, 1));
         denied(n -> new Request.Write(n, 0, entry));
         denied(n -> new Request.WriteBatch(n, 0, List.of(entry)));
-        for (Template template : List.of(tile, lender.template(PackedEntry.ANY))) {
+        for (EncodedTemplate template : List.of(tile, lender.template(PackedEntry.ANY))) {
             for (MatchKind kind : MatchKind.values()) {
                 denied(n -> new Request.Match(n, kind, 0, template, 0, 0));
             }
@@ -438,7 +438,7 @@ class LenderRightsTest extends JobScenario {
     }
 
     private void requestsForClaims() throws Exception {
-        Template tile = lender.template(tile(job));
+        EncodedTemplate tile = lender.template(tile(job));
         NewEntry entry = lender.newEntry(tile(job), LONG);
         denied(n -> new ClaimRequest.Claim(n, tile, 0, new RetryPolicy(1, 0, 0), 1, 0));
         assertRefused(
@@ -457,7 +457,7 @@ class LenderRightsTest extends JobScenario {
     }
 
     private void requestsForTheListOfJobs() throws Exception {
-        List<Template> jobs = List.of(lender.template(new JobEntry()));
+        List<EncodedTemplate> jobs = List.of(lender.template(new JobEntry()));
         accepted(n -> new Request.DescribeType(n, jobs.get(0).typeId()));
         long own = ((Reply.Registered) accepted(n -> new Request.Register(n, 0, EventKind.AVAILABLE, jobs, LONG)))
                 .registration();
@@ -468,7 +468,7 @@ class LenderRightsTest extends JobScenario {
         assertThat(lender.events()).hasSize(2);
         var page = (Reply.ContentsPage) accepted(n -> new Request.OpenContents(n, 0, jobs, LONG, 10, 1));
         accepted(n -> new Request.ReadContents(n, page.contents(), 0, 10));
-        List<Template> mixed = List.of(jobs.get(0), lender.template(new ResultEntry()));
+        List<EncodedTemplate> mixed = List.of(jobs.get(0), lender.template(new ResultEntry()));
         denied(n -> new Request.OpenContents(n, 0, mixed, LONG, 10, 1));
         denied(n -> new Request.Register(n, 0, EventKind.WRITTEN, mixed, LONG));
         denied(n -> new Request.DeliverDirectly(n, own, BYTES, BYTES));

@@ -17,7 +17,7 @@ class LenderShareTest extends LenderShareScenario {
     @Test
     void entriesOfALender_beyondItsShare_areRefusedWhileOthersStillWrite() throws Exception {
         keyed.admin()
-                .onlooker()
+                .queries()
                 .access(AccessRules.DEFAULT.text() + "role lender bytes=8m *")
                 .join();
 

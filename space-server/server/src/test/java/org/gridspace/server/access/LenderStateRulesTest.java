@@ -35,7 +35,7 @@ class LenderStateRulesTest extends JobScenario {
     @BeforeEach
     void leaseATask() throws Exception {
         keyed.admin()
-                .onlooker()
+                .queries()
                 .access(AccessRules.DEFAULT.text() + "role lender bytes=8m *")
                 .join();
         lender = open(Role.LENDER);

@@ -51,7 +51,7 @@ class LimitsTest {
     }
 
     private void limit(String line) throws Exception {
-        done(keyed.admin().onlooker().access(AccessRules.DEFAULT.text() + line + " render"));
+        done(keyed.admin().queries().access(AccessRules.DEFAULT.text() + line + " render"));
     }
 
     private static void assertRefused(Future<?> future, String who, String limit) {

@@ -18,9 +18,9 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberSocket;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.FrameBuffer;
 import org.gridspace.wire.LeaseKind;
@@ -111,16 +111,16 @@ final class RawSession implements AutoCloseable {
         return type.levels().isEmpty() ? 0 : ((Reply.TypeDefined) ask(n -> new Request.DefineType(n, type))).typeId();
     }
 
-    Template template(Entry entry) throws IOException {
+    EncodedTemplate template(Entry entry) throws IOException {
         return template(pack(entry));
     }
 
-    Template template(PackedEntry entry) throws IOException {
-        return new Template(define(entry.type()), entry.fields());
+    EncodedTemplate template(PackedEntry entry) throws IOException {
+        return new EncodedTemplate(define(entry.type()), entry.fields());
     }
 
     NewEntry newEntry(Entry entry, long leaseMillis) throws IOException {
-        Template packed = template(entry);
+        EncodedTemplate packed = template(entry);
         return new NewEntry(packed.typeId(), packed.fields(), leaseMillis);
     }
 
@@ -148,12 +148,12 @@ final class RawSession implements AutoCloseable {
         return match(MatchKind.TAKE, 0, template(template), 0);
     }
 
-    Reply match(MatchKind kind, long transaction, Template template, long holdMillis) throws IOException {
+    Reply match(MatchKind kind, long transaction, EncodedTemplate template, long holdMillis) throws IOException {
         return ask(n -> new Request.Match(n, kind, transaction, template, 0, holdMillis));
     }
 
     Reply takeAll(Entry template) throws IOException {
-        Template packed = template(template);
+        EncodedTemplate packed = template(template);
         return ask(n -> new Request.TakeBatch(n, 0, List.of(packed), 0, 100));
     }
 

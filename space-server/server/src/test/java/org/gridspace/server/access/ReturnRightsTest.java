@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
@@ -58,7 +58,7 @@ class ReturnRightsTest extends JobScenario {
 
     private long claim(RawSession session) throws Exception {
         admin.put(new Note("a", 1));
-        Template notes = session.template(new Note());
+        EncodedTemplate notes = session.template(new Note());
         Reply reply = session.ask(n -> new ClaimRequest.Claim(n, notes, 0, new RetryPolicy(2, 0, 0), 1, 0));
         return ((Reply.Attempted) reply).entries().get(0).transaction();
     }
@@ -108,7 +108,7 @@ class ReturnRightsTest extends JobScenario {
 
     @Test
     void return_withTheNumberOfABlockedTake_doesNotResumeIt() throws Exception {
-        Template notes = bob.template(new Note());
+        EncodedTemplate notes = bob.template(new Note());
         long take = bob.send(n -> new Request.Match(n, MatchKind.TAKE, 0, notes, LONG, 0));
         bob.ask(Request.RenewSession::new);
         loseAllRights();
@@ -122,7 +122,7 @@ class ReturnRightsTest extends JobScenario {
 
     @Test
     void read_withTheNumberOfABlockedTake_doesNotResumeIt() throws Exception {
-        Template notes = bob.template(new Note());
+        EncodedTemplate notes = bob.template(new Note());
         long take = bob.send(n -> new Request.Match(n, MatchKind.TAKE, 0, notes, LONG, 0));
         bob.ask(Request.RenewSession::new);
         keepOnly("\nrole user read *");

@@ -27,8 +27,8 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLocks;
 import org.gridspace.client.SpaceTransactions;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.code.SharedValues;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.result.JobSharedHeap;
@@ -84,7 +84,7 @@ class RightsTest {
                 .filter(right -> !List.of(missing).contains(right))
                 .map(Right::toString)
                 .collect(Collectors.joining(" "));
-        admin.onlooker()
+        admin.queries()
                 .access("role admin everything *\nada " + rights + " render")
                 .get(2, MINUTES);
     }
@@ -113,7 +113,7 @@ class RightsTest {
                 Map.entry(
                         "administer",
                         space -> space.client()
-                                .onlooker()
+                                .queries()
                                 .access("role admin everything *")
                                 .get()));
     }
@@ -291,14 +291,14 @@ class RightsTest {
                 .isEqualTo(bytes);
         BlobReference stored = store(client, bytes);
         allowAllBut(Right.WRITE, Right.RUN_JOBS);
-        try (InputStream in = client.pieces().read(stored)) {
+        try (InputStream in = client.blobClient().read(stored)) {
             assertThat(in.readAllBytes()).isEqualTo(bytes);
         }
         assertThatThrownBy(() -> store(client, new byte[100])).hasMessageContaining("lacks the right 'write'");
     }
 
     private static BlobReference store(SpaceClient client, byte[] bytes) throws IOException {
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             out.write(bytes);
             return out.finish();
         }

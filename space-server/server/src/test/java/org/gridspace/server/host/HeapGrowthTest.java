@@ -25,7 +25,7 @@ class HeapGrowthTest {
     record Page(byte[] data) {}
 
     private static long stored(SpaceClient client) {
-        return client.onlooker()
+        return client.queries()
                 .look(new Question.Room(), Answer.Room.class)
                 .join()
                 .stored();

@@ -11,10 +11,10 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobInputStream;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobInputStream;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.keys.Identity;
@@ -37,13 +37,13 @@ class ChunksOverTheWireTest {
     private final List<SpaceServer> servers = new ArrayList<>();
     private SpaceServer server;
     private SpaceClient client;
-    private Pieces pieces;
+    private BlobClient blobClient;
 
     @BeforeEach
     void start() throws IOException {
         server = server(folder);
         client = SpaceClient.connect(server.address());
-        pieces = client.pieces();
+        blobClient = client.blobClient();
     }
 
     @AfterEach
@@ -66,14 +66,14 @@ class ChunksOverTheWireTest {
     }
 
     private BlobReference store(byte[] bytes) throws IOException {
-        try (BlobOutputStream out = pieces.store()) {
+        try (BlobOutputStream out = blobClient.store()) {
             out.write(bytes);
             return out.finish();
         }
     }
 
     private byte[] read(BlobReference what) throws IOException {
-        try (BlobInputStream in = pieces.read(what)) {
+        try (BlobInputStream in = blobClient.read(what)) {
             return in.readAllBytes();
         }
     }
@@ -105,11 +105,11 @@ class ChunksOverTheWireTest {
     @Test
     void drop_nobodyElseHasStoredIt_leavesNothing() throws IOException {
         BlobReference stored = store(random(70 * WireLimits.CHUNK_BYTES));
-        assertThat(pieces.renew(stored)).isTrue();
-        assertThat(pieces.renew(stored)).isTrue();
-        pieces.drop(stored);
+        assertThat(blobClient.renew(stored)).isTrue();
+        assertThat(blobClient.renew(stored)).isTrue();
+        blobClient.drop(stored);
         assertThat(files()).isZero();
-        assertThat(pieces.renew(stored)).isFalse();
+        assertThat(blobClient.renew(stored)).isFalse();
         assertThatThrownBy(() -> read(stored)).hasMessageContaining("no longer have chunk");
     }
 
@@ -121,9 +121,9 @@ class ChunksOverTheWireTest {
         BlobReference first = store(one);
         BlobReference second = store(other);
         assertThat(read(first)).isEqualTo(one);
-        pieces.drop(first);
+        blobClient.drop(first);
         assertThat(read(second)).isEqualTo(other);
-        pieces.drop(second);
+        blobClient.drop(second);
         assertThat(files()).isZero();
     }
 

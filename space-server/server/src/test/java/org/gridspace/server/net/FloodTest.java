@@ -18,8 +18,8 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.server.contract.Note;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +90,7 @@ class FloodTest {
             var client = new RawClient(server.address()).greet().open();
             deaf.add(client);
             client.send(LongStream.range(2, 10)
-                    .mapToObj(n -> new Request.Match(n, MatchKind.READ, 0, new Template(0, new byte[0]), 0, 0))
+                    .mapToObj(n -> new Request.Match(n, MatchKind.READ, 0, new EncodedTemplate(0, new byte[0]), 0, 0))
                     .toArray(Request[]::new));
             return;
         }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.UUID;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.entry.EntryType;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +40,7 @@ class ScopedWireTest {
         worker.send(
                 new Request.Write(3, 0, new NewEntry(type, JOB_B, MINUTE)),
                 new Request.Write(4, 0, new NewEntry(type, JOB_A, MINUTE)),
-                new Request.Match(5, MatchKind.TAKE, 0, new Template(type, JOB_A), 0, MINUTE));
+                new Request.Match(5, MatchKind.TAKE, 0, new EncodedTemplate(type, JOB_A), 0, MINUTE));
         worker.next(Reply.Written.class);
         worker.next(Reply.Written.class);
         hold = worker.next(Reply.Found.class).transaction();
@@ -73,8 +73,8 @@ class ScopedWireTest {
     void everythingAboutOthers_isRefused_andTheConnectionStays() throws Exception {
         scoped.send(new Request.DefineType(2, NOTE));
         int type = scoped.next(Reply.TypeDefined.class).typeId();
-        var anything = List.of(new Template(0, new byte[0]));
-        var own = List.of(new Template(type, JOB_A));
+        var anything = List.of(new EncodedTemplate(0, new byte[0]));
+        var own = List.of(new EncodedTemplate(type, JOB_A));
         assertRefused(new Request.TakeCensus(3), Refusal.OUT_OF_SCOPE);
         assertRefused(new Request.TakeBatch(4, 0, anything, MINUTE, 10), Refusal.OUT_OF_SCOPE);
         assertRefused(new Request.OpenContents(5, 0, own, MINUTE, 10, 10), Refusal.OUT_OF_SCOPE);
@@ -88,7 +88,7 @@ class ScopedWireTest {
         assertRefused(new Request.Enlist(13, 1L << 41, 1, new byte[] {1}), Refusal.OUT_OF_SCOPE);
         assertRefused(new Request.Commit(14, hold, List.of()), Refusal.UNKNOWN_TRANSACTION);
         assertRefused(new Request.DescribeType(15, type + 1), Refusal.UNKNOWN_TYPE);
-        var foreign = new Template(type, JOB_B);
+        var foreign = new EncodedTemplate(type, JOB_B);
         assertRefused(new Request.Match(16, MatchKind.TAKE, 0, foreign, 0, 0), Refusal.OUT_OF_SCOPE);
         scoped.send(new Request.AcknowledgeEvents(0, 1), new Request.Acknowledge(0, 10, new long[0]));
         scoped.send(new Request.Write(17, 0, new NewEntry(type, JOB_A, Long.MAX_VALUE)));

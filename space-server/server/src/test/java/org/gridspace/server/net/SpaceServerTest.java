@@ -36,10 +36,10 @@ import org.gridspace.server.contract.Note;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.log.DirectLog;
 import org.gridspace.server.service.LeadershipListener;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
@@ -110,7 +110,7 @@ class SpaceServerTest {
             while (reply.sequence() != 2) {
                 reply = old.next();
             }
-            var template = new Template(((Reply.TypeDefined) reply).typeId(), any.fields());
+            var template = new EncodedTemplate(((Reply.TypeDefined) reply).typeId(), any.fields());
 
             old.send(new Request.Match(3, MatchKind.TAKE, 0, template, 0, 0));
 
@@ -443,7 +443,7 @@ class SpaceServerTest {
                 var writer = new RawClient(server.address()).greet().open()) {
             int blob = defineBlob(slow);
             slow.send(new Request.Register(
-                    3, 0, EventKind.AVAILABLE, List.of(new Template(blob, new byte[] {0})), Long.MAX_VALUE));
+                    3, 0, EventKind.AVAILABLE, List.of(new EncodedTemplate(blob, new byte[] {0})), Long.MAX_VALUE));
             slow.next(Reply.Registered.class);
             for (int i = 0; i < 40; i++) {
                 writer.send(new Request.Write(2 + i, 0, new NewEntry(blob, fields(1 << 20), Long.MAX_VALUE)));
@@ -483,7 +483,7 @@ class SpaceServerTest {
 
     private static Request match(long sequence, MatchKind kind, int typeId, long timeoutMillis) {
         byte[] fields = typeId == 0 ? NO_FIELDS : new byte[] {0};
-        return new Request.Match(sequence, kind, 0, new Template(typeId, fields), timeoutMillis, 0);
+        return new Request.Match(sequence, kind, 0, new EncodedTemplate(typeId, fields), timeoutMillis, 0);
     }
 
     private static byte[] fields(int size) {

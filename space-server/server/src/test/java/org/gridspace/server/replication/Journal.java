@@ -13,8 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.LongConsumer;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.NewEntry;
@@ -56,7 +56,7 @@ final class Journal implements CommandLog.Replica {
     }
 
     @Override
-    public synchronized Outcome apply(Command command, long nowMillis) {
+    public synchronized CommandOutcome apply(Command command, long nowMillis) {
         if (size + 2 > entries.length) {
             entries = Arrays.copyOf(entries, entries.length * 2);
         }
@@ -69,7 +69,7 @@ final class Journal implements CommandLog.Replica {
                     values.offer(position, value(position, write.entry().fields().length), 0));
         }
         notifyAll();
-        return new Outcome.Granted(size / 2);
+        return new CommandOutcome.Granted(size / 2);
     }
 
     private static byte[] value(int position, int length) {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.gridspace.client.Onlooker;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.replication.ValueHost.Document;
@@ -130,7 +130,7 @@ class ValueRepairTest {
         ValueHost leader = open("a");
         ValueHost follower = open("b");
         leader.fill(follower);
-        Onlooker console = leader.space().standard().client().onlooker();
+        SpaceQueries console = leader.space().standard().client().queries();
         leader.damage(3);
         var question = new Question.ReadField(leader.damagedId(), 1, 0);
         assertThat(console.look(question, Answer.FieldChunk.class).join().bytes())

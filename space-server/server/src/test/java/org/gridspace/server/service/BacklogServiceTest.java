@@ -26,9 +26,9 @@ import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -203,7 +203,7 @@ class BacklogServiceTest {
     }
 
     private Request.Match byValue(MatchKind kind, int typeId, int number) {
-        return new Request.Match(++sequence, kind, 0, new Template(typeId, fields(number, SIZE)), 0, 0);
+        return new Request.Match(++sequence, kind, 0, new EncodedTemplate(typeId, fields(number, SIZE)), 0, 0);
     }
 
     @Test
@@ -257,7 +257,8 @@ class BacklogServiceTest {
         fill(type, 100);
         heap.isFilled(0.95);
 
-        Reply reply = ask(new Request.Match(sequence, MatchKind.TAKE, 0, new Template(type, fields(7, SIZE)), 9, 0));
+        Reply reply =
+                ask(new Request.Match(sequence, MatchKind.TAKE, 0, new EncodedTemplate(type, fields(7, SIZE)), 9, 0));
 
         assertThat(disk.reads).as("%s", reply).isZero();
     }
@@ -289,7 +290,12 @@ class BacklogServiceTest {
     private Reply replaceOneBy(NewEntry result) throws Exception {
         long transaction = ((Reply.Begun) ask(new Request.Begin(++sequence, 0, 1_000))).transaction();
         ask(new Request.Match(
-                ++sequence, MatchKind.TAKE, transaction, new Template(type, PackedFields.pack(new byte[1][])), 0, 0));
+                ++sequence,
+                MatchKind.TAKE,
+                transaction,
+                new EncodedTemplate(type, PackedFields.pack(new byte[1][])),
+                0,
+                0));
         assertThat(client.refuses(++sequence, SIZE / 2)).isFalse();
         return ask(new Request.Commit(sequence, transaction, List.of(result)));
     }
@@ -329,7 +335,7 @@ class BacklogServiceTest {
             replica.apply(new Command.OfSession(session, write(type, i, 6 << 20)), NOW);
         }
         List<SessionConnection> consumers = List.of(connect(2), connect(3), connect(4));
-        var any = new Template(type, PackedFields.pack(new byte[1][]));
+        var any = new EncodedTemplate(type, PackedFields.pack(new byte[1][]));
 
         for (SessionConnection consumer : consumers) {
             consumer.handle(new Request.Match(2, MatchKind.TAKE, 0, any, 0, 0));

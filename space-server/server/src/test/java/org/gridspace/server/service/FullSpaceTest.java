@@ -19,11 +19,11 @@ import org.gridspace.server.log.DiskRoom;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapKind;
@@ -110,7 +110,7 @@ class FullSpaceTest {
     }
 
     private Reply take(long transaction, long timeoutMillis) throws Exception {
-        var template = new Template(type, PackedFields.pack(new byte[][] {null}));
+        var template = new EncodedTemplate(type, PackedFields.pack(new byte[][] {null}));
         return ask(new Request.Match(++sequence, MatchKind.TAKE, transaction, template, timeoutMillis, 0));
     }
 
@@ -302,8 +302,8 @@ class FullSpaceTest {
         assertThat(take(0, 0)).isInstanceOf(Reply.NothingFound.class);
     }
 
-    private Template any() {
-        return new Template(type, PackedFields.pack(new byte[][] {null}));
+    private EncodedTemplate any() {
+        return new EncodedTemplate(type, PackedFields.pack(new byte[][] {null}));
     }
 
     private AttemptedEntry claim() throws Exception {

@@ -10,16 +10,16 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
@@ -34,11 +34,11 @@ class IndexAdmissionTest {
     private long session;
     private long sequence;
 
-    private Outcome apply(Command command) {
+    private CommandOutcome apply(Command command) {
         return engine.apply(command, 1_000, (request, outcome) -> {});
     }
 
-    private Outcome ask(Operation request) {
+    private CommandOutcome ask(Operation request) {
         return apply(new Command.OfSession(session, request));
     }
 
@@ -47,9 +47,9 @@ class IndexAdmissionTest {
     }
 
     private void read(int type, int id) {
-        var template = new Template(type, PackedFields.pack(new byte[][] {number(id), null}));
+        var template = new EncodedTemplate(type, PackedFields.pack(new byte[][] {number(id), null}));
         assertThat(ask(new Request.Match(++sequence, MatchKind.READ, 0, template, 0, 0)))
-                .isInstanceOf(Outcome.Found.class);
+                .isInstanceOf(CommandOutcome.Found.class);
     }
 
     @Test
@@ -59,18 +59,18 @@ class IndexAdmissionTest {
         var usage = new SpaceUsage(engine);
         engine.limitIndexes(new IndexAdmission(new SpaceMemory(new JvmHeapBudget(heap), () -> usage)));
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.NEWEST));
-        session =
-                ((Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(1, 1), 10_000))).session();
+        session = ((CommandOutcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(1, 1), 10_000)))
+                .session();
         var level = new EntryType.Level(
                 "demo.Order", List.of(new EntryType.Field("id", "[B"), new EntryType.Field("tenant", "[B")));
-        int type =
-                ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(new EntryType(List.of(level))))).typeId();
+        int type = ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(new EntryType(List.of(level)))))
+                .typeId();
         List<NewEntry> orders = IntStream.range(0, ENTRIES)
                 .mapToObj(id -> new NewEntry(
                         type, PackedFields.pack(new byte[][] {number(id), number(id % 50)}), Long.MAX_VALUE))
                 .toList();
         ask(new Request.WriteBatch(++sequence, 0, orders));
-        var any = new Template(type, PackedFields.pack(new byte[2][]));
+        var any = new EncodedTemplate(type, PackedFields.pack(new byte[2][]));
         ask(new ClaimRequest.Claim(++sequence, any, 0, new RetryPolicy(1, 0, 0), 51, 0, 1, 1));
         read(type, ENTRIES - 1);
         long before = engine.examinedEntries();

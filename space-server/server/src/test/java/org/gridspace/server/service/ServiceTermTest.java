@@ -16,9 +16,9 @@ import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -165,11 +165,11 @@ class ServiceTermTest {
     }
 
     private static Request read(long sequence, long timeoutMillis) {
-        return new Request.Match(sequence, MatchKind.READ, 0, new Template(0, new byte[0]), timeoutMillis, 0);
+        return new Request.Match(sequence, MatchKind.READ, 0, new EncodedTemplate(0, new byte[0]), timeoutMillis, 0);
     }
 
     private static Request take(long sequence) {
-        return new Request.Match(sequence, MatchKind.TAKE, 0, new Template(0, new byte[0]), Long.MAX_VALUE, 0);
+        return new Request.Match(sequence, MatchKind.TAKE, 0, new EncodedTemplate(0, new byte[0]), Long.MAX_VALUE, 0);
     }
 
     private void define(SessionConnection client) throws WireFormatException {

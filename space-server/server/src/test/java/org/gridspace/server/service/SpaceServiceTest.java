@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Reply;
@@ -71,9 +71,9 @@ class SpaceServiceTest {
     /** A fake replica that only passes its commands to a consumer. */
     private record Applying(Consumer<Command> commands) implements CommandLog.Replica {
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             commands.accept(command);
-            return new Outcome.Done();
+            return new CommandOutcome.Done();
         }
 
         @Override
@@ -128,7 +128,7 @@ class SpaceServiceTest {
     }
 
     private static Request.Match take(long sequence, long timeoutMillis) {
-        return new Request.Match(sequence, MatchKind.TAKE, 0, new Template(0, new byte[0]), timeoutMillis, 0);
+        return new Request.Match(sequence, MatchKind.TAKE, 0, new EncodedTemplate(0, new byte[0]), timeoutMillis, 0);
     }
 
     @Test

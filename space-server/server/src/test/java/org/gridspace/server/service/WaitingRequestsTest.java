@@ -11,9 +11,9 @@ import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.DiskRoom;
 import org.gridspace.server.log.MemoryLog;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
@@ -38,7 +38,7 @@ class WaitingRequestsTest {
             },
             LeadershipListener.NONE);
     private SessionConnection client;
-    private Template any;
+    private EncodedTemplate any;
     private int resumptions;
 
     private final class Port implements ReplyChannel {
@@ -69,7 +69,7 @@ class WaitingRequestsTest {
         client.handle(new Request.DefineType(2, new EntryType(List.of(level))));
         settle();
         int type = ((Reply.TypeDefined) replies.getLast()).typeId();
-        any = new Template(type, PackedFields.pack(new byte[1][]));
+        any = new EncodedTemplate(type, PackedFields.pack(new byte[1][]));
         var entry = new NewEntry(type, PackedFields.pack(new byte[][] {{1}}), Long.MAX_VALUE);
         client.handle(new Request.WriteBatch(3, 0, Collections.nCopies(40_000, entry)));
         settle();

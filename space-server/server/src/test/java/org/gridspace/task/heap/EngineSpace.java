@@ -28,9 +28,9 @@ import java.util.function.Supplier;
 import org.gridspace.server.engine.HeapContents;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.DualClockTime;
@@ -48,7 +48,7 @@ final class EngineSpace implements AutoCloseable {
     static final HeapId HEAP = new HeapId(3, 4);
 
     private final SpaceEngine engine = new SpaceEngine(5); // guarded by this, as are the next four fields
-    private final Map<Command.Origin, CompletableFuture<Outcome>> blocked = new HashMap<>();
+    private final Map<Command.Origin, CompletableFuture<CommandOutcome>> blocked = new HashMap<>();
     private long sessions;
     private long sequence;
     private long skippedMillis;
@@ -62,9 +62,9 @@ final class EngineSpace implements AutoCloseable {
         clock.scheduleWithFixedDelay(() -> apply(new ServiceCommand.Tick()), 5, 5, TimeUnit.MILLISECONDS);
     }
 
-    private synchronized Outcome apply(Command command) {
+    private synchronized CommandOutcome apply(Command command) {
         return engine.apply(command, System.currentTimeMillis() + skippedMillis, (request, outcome) -> {
-            CompletableFuture<Outcome> waiting = blocked.remove(request);
+            CompletableFuture<CommandOutcome> waiting = blocked.remove(request);
             if (waiting != null) {
                 waiting.complete(outcome);
             }
@@ -123,10 +123,10 @@ final class EngineSpace implements AutoCloseable {
     }
 
     private record Delay(Event asking, Event answering) {
-        Outcome around(Supplier<Outcome> step) {
+        CommandOutcome around(Supplier<CommandOutcome> step) {
             try {
                 asking.happen();
-                Outcome outcome = step.get();
+                CommandOutcome outcome = step.get();
                 answering.happen();
                 return outcome;
             } catch (HeapFailure e) {
@@ -158,7 +158,7 @@ final class EngineSpace implements AutoCloseable {
 
         private long open() {
             long id = nextSession();
-            return ((Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(id, id), 60_000)))
+            return ((CommandOutcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(id, id), 60_000)))
                     .session();
         }
 
@@ -248,7 +248,8 @@ final class EngineSpace implements AutoCloseable {
                 blocked.entrySet().removeIf(waiting -> {
                     boolean isLost = waiting.getKey().session() == lost;
                     if (isLost) {
-                        waiting.getValue().complete(new Outcome.Refused(Refusal.SESSION_ENDED, "its session is over"));
+                        waiting.getValue()
+                                .complete(new CommandOutcome.Refused(Refusal.SESSION_ENDED, "its session is over"));
                     }
                     return isLost;
                 });
@@ -298,30 +299,30 @@ final class EngineSpace implements AutoCloseable {
             noteSilence(step);
             Delay its = delay.get();
             delay.remove();
-            Outcome outcome = its == null ? ask(step) : its.around(() -> ask(step));
-            while (outcome instanceof Outcome.Refused refused
+            CommandOutcome outcome = its == null ? ask(step) : its.around(() -> ask(step));
+            while (outcome instanceof CommandOutcome.Refused refused
                     && refused.reason() == Refusal.SESSION_ENDED
                     && step.held().isEmpty()
                     && !step.hasEffect()) {
                 outcome = ask(step);
             }
-            if (outcome instanceof Outcome.Synced synced) {
+            if (outcome instanceof CommandOutcome.Synced synced) {
                 return synced.news();
             }
-            throw failure((Outcome.Refused) outcome);
+            throw failure((CommandOutcome.Refused) outcome);
         }
 
-        private Outcome ask(HeapStep step) {
+        private CommandOutcome ask(HeapStep step) {
             if (isStopped) {
                 await().forever().until(() -> !isStopped);
             }
             Command.Origin origin = new Command.Origin(session, nextSequence());
-            var later = new CompletableFuture<Outcome>();
-            Outcome outcome;
+            var later = new CompletableFuture<CommandOutcome>();
+            CommandOutcome outcome;
             synchronized (EngineSpace.this) {
                 blocked.put(origin, later);
                 outcome = apply(origin.asks(n -> new HeapRequest.Sync(n, step)));
-                if (!(outcome instanceof Outcome.Blocked)) {
+                if (!(outcome instanceof CommandOutcome.Blocked)) {
                     blocked.remove(origin);
                     return outcome;
                 }
@@ -342,12 +343,13 @@ final class EngineSpace implements AutoCloseable {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
-            return outcome instanceof Outcome.Withdrawn
-                    ? new Outcome.Synced(new HeapNews(0, false, 0, false, java.util.List.of(), java.util.List.of()))
+            return outcome instanceof CommandOutcome.Withdrawn
+                    ? new CommandOutcome.Synced(
+                            new HeapNews(0, false, 0, false, java.util.List.of(), java.util.List.of()))
                     : outcome;
         }
 
-        private HeapFailure failure(Outcome.Refused refused) {
+        private HeapFailure failure(CommandOutcome.Refused refused) {
             HeapFailure.Reason reason = switch (refused.reason()) {
                 case LOCK_LOST, SESSION_ENDED -> HeapFailure.Reason.LOST;
                 case DEADLOCK -> HeapFailure.Reason.DEADLOCK;
@@ -364,12 +366,12 @@ final class EngineSpace implements AutoCloseable {
         public HeapStretch read(HeapReading reading) {
             requests.incrementAndGet();
             whileReading.run();
-            Outcome outcome =
+            CommandOutcome outcome =
                     apply(new Command.Origin(session, nextSequence()).asks(n -> new HeapRequest.ReadHeap(n, reading)));
-            if (outcome instanceof Outcome.HeapRead read) {
+            if (outcome instanceof CommandOutcome.HeapRead read) {
                 return read.stretch();
             }
-            throw failure((Outcome.Refused) outcome);
+            throw failure((CommandOutcome.Refused) outcome);
         }
 
         @Override

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 
 /** Formats the field conditions of a template as text. */
@@ -63,8 +63,8 @@ public final class ConditionFormat {
      * Formats a value that fails a condition. If it looks the same as the expected value, the text adds its type or
      * explains the difference.
      */
-    static String other(Cell value, Answer.Demand demand) {
-        Cell wanted = demand.wanted();
+    static String other(FieldPreview value, Answer.Demand demand) {
+        FieldPreview wanted = demand.wanted();
         String actual = FieldValueFormat.quoted(value);
         if (demand.comparison() == Filter.Comparison.IS_NOT) {
             return actual;
@@ -79,7 +79,7 @@ public final class ConditionFormat {
         return actual;
     }
 
-    private static boolean isSameKind(Cell one, Cell other) {
+    private static boolean isSameKind(FieldPreview one, FieldPreview other) {
         return Objects.equals(FieldValueFormat.typeName(one), FieldValueFormat.typeName(other));
     }
 

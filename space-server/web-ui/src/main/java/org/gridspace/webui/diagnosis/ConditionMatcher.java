@@ -1,14 +1,14 @@
 package org.gridspace.webui.diagnosis;
 
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 
 /** Checks whether a possibly truncated field value satisfies a template condition. */
 final class ConditionMatcher {
     private ConditionMatcher() {}
 
-    static boolean isMet(Answer.Demand demand, Cell cell) {
+    static boolean isMet(Answer.Demand demand, FieldPreview cell) {
         byte[] actual = cell.shown();
         byte[] wanted = demand.value().shown();
         if (actual == null || wanted == null) {

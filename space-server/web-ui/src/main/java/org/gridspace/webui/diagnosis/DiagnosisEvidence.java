@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 
@@ -80,8 +80,8 @@ final class DiagnosisEvidence {
         var hits = new ArrayList<Integer>();
         for (int column = 0; column < columns.size(); column++) {
             int place = names.lastIndexOf(columns.get(column));
-            Cell cell = place < 0 || place >= row.cells().size()
-                    ? Cell.NULL
+            FieldPreview cell = place < 0 || place >= row.cells().size()
+                    ? FieldPreview.NULL
                     : row.cells().get(place);
             cells.add(FieldValueFormat.of(cell).readable());
             if (found.fits() == 0 && isMissed(at, columns.get(column), cell)) {
@@ -91,7 +91,7 @@ final class DiagnosisEvidence {
         return new WaitDiagnosis.NearestEntry(row.entry(), cells, hits);
     }
 
-    private boolean isMissed(int at, String field, Cell cell) {
+    private boolean isMissed(int at, String field, FieldPreview cell) {
         for (int i = 0; i < demands.size(); i++) {
             if (demands.get(i).field().equals(field) && findings.misses(at, i, cell)) {
                 return true;

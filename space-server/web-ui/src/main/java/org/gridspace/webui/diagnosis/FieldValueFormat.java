@@ -13,7 +13,7 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EnumValues;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,16 +58,16 @@ public final class FieldValueFormat {
     }
 
     /** Formats a field value. */
-    public static DisplayValue of(Cell cell) {
+    public static DisplayValue of(FieldPreview cell) {
         return of(cell, value -> List.of());
     }
 
     /** Formats a field value, including the structure of an object. */
-    public static DisplayValue withParts(Cell cell) {
+    public static DisplayValue withParts(FieldPreview cell) {
         return of(cell, FieldValueTreeNode::of);
     }
 
-    private static DisplayValue of(Cell cell, Function<ValueDescription, List<FieldValueTreeNode>> parts) {
+    private static DisplayValue of(FieldPreview cell, Function<ValueDescription, List<FieldValueTreeNode>> parts) {
         byte[] shown = cell.shown();
         if (shown == null) {
             return new DisplayValue("", "null", true, 0);
@@ -151,14 +151,14 @@ public final class FieldValueFormat {
     }
 
     /** Formats a value for use in a sentence. Strings are quoted, and long values are truncated. */
-    public static String quoted(Cell cell) {
+    public static String quoted(FieldPreview cell) {
         DisplayValue shown = of(cell);
         String text = isTruncated(cell) ? beginning(shown.readable()) + "…" : shown.readable();
         return isText(shown.kind()) ? "“" + text + "”" : text;
     }
 
     /** Returns whether {@link #quoted} truncates the value. */
-    static boolean isTruncated(Cell cell) {
+    static boolean isTruncated(FieldPreview cell) {
         DisplayValue shown = of(cell);
         return !shown.whole() || shown.readable().length() > MAX_QUOTED_CHARS;
     }
@@ -168,7 +168,7 @@ public final class FieldValueFormat {
     }
 
     /** Returns a general name for the type of a value, such as "a number". */
-    public static String kind(Cell cell) {
+    public static String kind(FieldPreview cell) {
         return switch (of(cell).kind()) {
             case "string", "char" -> "a string";
             case "byte", "short", "int", "long", "float", "double", "bigint", "decimal", "atomicint", "atomiclong" ->
@@ -183,17 +183,17 @@ public final class FieldValueFormat {
     }
 
     /** Returns whether two values have types with different names. Such values never match. */
-    static boolean haveDistinctTypes(Cell one, Cell other) {
+    static boolean haveDistinctTypes(FieldPreview one, FieldPreview other) {
         return !kind(one).equals(kind(other)) || !Objects.equals(typeName(one), typeName(other));
     }
 
     /** Returns a name for the type of {@code cell} that distinguishes it from the type of {@code other}. */
-    static String kind(Cell cell, Cell other) {
+    static String kind(FieldPreview cell, FieldPreview other) {
         return kind(cell).equals(kind(other)) ? "of type " + typeName(cell) : kind(cell);
     }
 
-    /** Like {@link #kind(Cell, Cell)}, but always returns a noun phrase, such as "one of type int". */
-    static String one(Cell cell, Cell other) {
+    /** Like {@link #kind(FieldPreview, FieldPreview)}, but always returns a noun phrase, such as "one of type int". */
+    static String one(FieldPreview cell, FieldPreview other) {
         return kind(cell).equals(kind(other)) ? "one " + kind(cell, other) : kind(cell);
     }
 
@@ -201,7 +201,7 @@ public final class FieldValueFormat {
      * Returns the exact type name, which distinguishes types with the same general name, or null for objects and null
      * values.
      */
-    public static @Nullable String typeName(Cell cell) {
+    public static @Nullable String typeName(FieldPreview cell) {
         String kind = of(cell).kind();
         return kind.equals("null") || kind.equals("object") ? null : kind;
     }

@@ -9,7 +9,7 @@ import org.gridspace.codec.ValueMismatch;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 
@@ -62,7 +62,7 @@ final class NoMatchAnalyzer {
                         List.of()));
     }
 
-    private static Optional<String> reason(Answer.Demand demand, Cell value) {
+    private static Optional<String> reason(Answer.Demand demand, FieldPreview value) {
         byte[] wanted = demand.value().shown();
         byte[] stored = value.shown();
         if (wanted == null || stored == null || !demand.value().isWhole() || !value.isWhole()) {
@@ -83,14 +83,15 @@ final class NoMatchAnalyzer {
             return Optional.empty();
         }
         Answer.Occurrence there = found.found().proof().occurrences().get(i);
-        List<Cell> kinds = there.kinds().stream().map(Answer.ValueCount::value).toList();
+        List<FieldPreview> kinds =
+                there.kinds().stream().map(Answer.ValueCount::value).toList();
         if (kinds.isEmpty()
-                || kinds.contains(Cell.NULL)
+                || kinds.contains(FieldPreview.NULL)
                 || kinds.size() >= MAX_KINDS
                 || kinds.stream().anyMatch(kind -> !FieldValueFormat.haveDistinctTypes(kind, demand.value()))) {
             return Optional.empty();
         }
-        Cell example = kinds.stream()
+        FieldPreview example = kinds.stream()
                 .filter(kind -> FieldValueFormat.kind(kind).equals(FieldValueFormat.kind(demand.value())))
                 .findFirst()
                 .orElse(kinds.get(0));
@@ -169,7 +170,7 @@ final class NoMatchAnalyzer {
         Row row = found.found().nearest().get(0);
         List<TemplateMatchClaim.Missed> missed = new ArrayList<>();
         for (int i = 0; i < demands.size(); i++) {
-            Cell has = has(row, demands.get(i).field());
+            FieldPreview has = has(row, demands.get(i).field());
             if (found.misses(0, i, has)) {
                 missed.add(new TemplateMatchClaim.Missed(demands.get(i), has));
             }
@@ -182,13 +183,13 @@ final class NoMatchAnalyzer {
                         new TemplateMatchClaim.Closest(found.all(), row.entry(), first, missed.size() - first.size()));
     }
 
-    private Cell has(Row row, String field) {
+    private FieldPreview has(Row row, String field) {
         List<String> names = naming.type(row.type()).fields().stream()
                 .map(EntryType.Field::name)
                 .toList();
         int place = names.lastIndexOf(field);
         return place < 0 || place >= row.cells().size()
-                ? Cell.NULL
+                ? FieldPreview.NULL
                 : row.cells().get(place);
     }
 }

@@ -2,7 +2,7 @@ package org.gridspace.webui.diagnosis;
 
 import java.util.List;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 
 /**
  * Wraps the result of the space's search for entries that match a template. For each finding, it determines whether the
@@ -76,7 +76,7 @@ record SearchFindings(Answer.Explanation found, boolean versions) {
     }
 
     /** Returns whether one of the closest entries fails a condition. */
-    boolean misses(int nearest, int demand, Cell has) {
+    boolean misses(int nearest, int demand, FieldPreview has) {
         List<Long> missed = found.proof().missed();
         return nearest < missed.size()
                 ? (missed.get(nearest) >> demand & 1) != 0

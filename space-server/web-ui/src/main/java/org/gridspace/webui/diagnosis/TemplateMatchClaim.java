@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 
 /** A diagnosis sentence about how the entries in a space compare with the conditions of a template. */
 sealed interface TemplateMatchClaim extends DiagnosisClaim {
@@ -28,7 +28,7 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
      * States how many entries have a value similar to the requested one. If {@code otherwise} is set, only entries that
      * satisfy all other conditions are counted.
      */
-    record Resembling(Extent extent, Answer.Demand demand, Cell value, long count, boolean otherwise)
+    record Resembling(Extent extent, Answer.Demand demand, FieldPreview value, long count, boolean otherwise)
             implements TemplateMatchClaim {
         @Override
         public String text() {
@@ -39,7 +39,7 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
     }
 
     /** States that an entry's value fails a condition for a reason that the value does not show. */
-    record HiddenDifference(Extent extent, Answer.Demand demand, Cell value, String reason)
+    record HiddenDifference(Extent extent, Answer.Demand demand, FieldPreview value, String reason)
             implements TemplateMatchClaim {
         @Override
         public String text() {
@@ -98,7 +98,7 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
     }
 
     /** A failed condition and the entry's actual value. */
-    record Missed(Answer.Demand demand, Cell has) {
+    record Missed(Answer.Demand demand, FieldPreview has) {
         String words() {
             return has.shown() == null
                     ? "it has no " + demand.field()
@@ -108,7 +108,8 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
     }
 
     /** States that no entry has a value of the requested type in a field. */
-    record NoneOfKind(Extent extent, String name, Answer.Demand demand, Cell example) implements TemplateMatchClaim {
+    record NoneOfKind(Extent extent, String name, Answer.Demand demand, FieldPreview example)
+            implements TemplateMatchClaim {
         @Override
         public String text() {
             return "The template asks for the " + demand.field() + " " + FieldValueFormat.quoted(demand.value()) + ", "
@@ -123,7 +124,7 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
     }
 
     /** States that every entry has a value of a different type than the requested one in a field. */
-    record EveryOfOtherKind(String name, Answer.Demand demand, Cell example) implements TemplateMatchClaim {
+    record EveryOfOtherKind(String name, Answer.Demand demand, FieldPreview example) implements TemplateMatchClaim {
         @Override
         public String text() {
             return "The template asks for the " + demand.field() + " " + FieldValueFormat.quoted(demand.value()) + ", "

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, Runnable next) {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.ConsoleExchange");
+    private static final Logger LOG = System.getLogger(ConsoleExchange.class.getName());
     private static final String JSON = "application/json";
     private static final String NO_STORE = "no-store";
     private static final int LINGER_SECONDS = 5;

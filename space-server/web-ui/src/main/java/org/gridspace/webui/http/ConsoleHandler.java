@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsoleHandler extends HttpRequestHandler {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.ConsoleHandler");
+    private static final Logger LOG = System.getLogger(ConsoleHandler.class.getName());
     private static final String API = "/api/";
     private static final String LIVE = "/api/live";
     private static final int FRAME_BYTES = 1024;

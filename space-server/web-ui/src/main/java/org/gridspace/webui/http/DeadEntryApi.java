@@ -42,12 +42,12 @@ final class DeadEntryApi {
         SpaceClient space = poller.space();
         String spaceId = space.address().spaceId().toString();
         if (List.of("cause").equals(query.get("by"))) {
-            return space.onlooker()
+            return space.queries()
                     .look(new Question.Deaths(typeId, after), Answer.Deaths.class)
                     .thenApply(deaths ->
                             page(spaceId, deaths.page(), deaths.diedMillis().iterator()));
         }
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.Dead(typeId, after), Answer.Dead.class)
                 .thenApply(dead -> page(spaceId, dead, Collections.emptyIterator()));
     }

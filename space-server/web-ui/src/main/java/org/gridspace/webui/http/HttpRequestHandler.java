@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 abstract class HttpRequestHandler extends SimpleChannelInboundHandler<Object> {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.HttpRequestHandler");
+    private static final Logger LOG = System.getLogger(HttpRequestHandler.class.getName());
     private static final int TIMEOUT_SECONDS = 15;
 
     private final Executor workers;

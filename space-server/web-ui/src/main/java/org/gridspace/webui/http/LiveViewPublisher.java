@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveViewPublisher implements AutoCloseable {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.LiveViewPublisher");
+    private static final Logger LOG = System.getLogger(LiveViewPublisher.class.getName());
     private static final long TICK_MILLIS = 1_000;
     private static final int IDLE_TICKS = 10;
     private static final int MAX_VIEWERS = 256;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScrapeAuthenticator {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.ScrapeAuthenticator");
+    private static final Logger LOG = System.getLogger(ScrapeAuthenticator.class.getName());
     private static final String BEARER = "Bearer ";
 
     private final @Nullable MemberCredentials keys;

@@ -109,11 +109,11 @@ final class SpaceApi {
     }
 
     Object transactions(ApiRequest request) throws IOException {
-        return poller(request).space().onlooker().look(new Question.Transactions(0), Answer.Transactions.class);
+        return poller(request).space().queries().look(new Question.Transactions(0), Answer.Transactions.class);
     }
 
     Object locks(ApiRequest request) throws IOException {
-        return poller(request).space().onlooker().look(new Question.Locks(""), Answer.Locks.class);
+        return poller(request).space().queries().look(new Question.Locks(""), Answer.Locks.class);
     }
 
     Object dead(ApiRequest request) throws IOException {
@@ -286,7 +286,7 @@ final class SpaceApi {
     private SpaceEditor editorOfAnySpace(ApiRequest request) throws IOException {
         ConsolePermissions permissions = request.login().in(publisher.rights(request.segment("space")));
         permissions.require(Right.READ);
-        reachable(request).space().onlooker().introduceAs(StoryFormatter.CONSOLE);
+        reachable(request).space().queries().introduceAs(StoryFormatter.CONSOLE);
         return new SpaceEditor(reachable(request), permissions);
     }
 

@@ -171,7 +171,7 @@ final class BlockedRequestMonitor {
 
     /** Starts analyzing a group. A result that arrives late is shown after the next poll. */
     private void explain(SpaceClient space, Group group, long now) {
-        CompletableFuture<Void> explained = space.onlooker()
+        CompletableFuture<Void> explained = space.queries()
                 .look(new Question.Explain(group.first.number()), Answer.class)
                 .thenCompose(answer -> answer instanceof Answer.Explanation explanation
                         ? poller.verdict(space, explanation, "")
@@ -195,13 +195,13 @@ final class BlockedRequestMonitor {
         boolean end = false;
         for (int looked = 0; !end && looked < MAX_FETCHED; looked += Question.MOST_LINES) {
             Answer.Waiting page =
-                    SpacePoller.get(space.onlooker().look(new Question.Waits(after), Answer.Waiting.class));
+                    SpacePoller.get(space.queries().look(new Question.Waits(after), Answer.Waiting.class));
             List<Integer> numbers = page.waits().stream()
                     .flatMap(wait -> wait.wanted().stream())
                     .map(Answer.Wanted::type)
                     .distinct()
                     .toList();
-            Map<Integer, EntryType> types = SpacePoller.get(space.onlooker().typesOf(numbers));
+            Map<Integer, EntryType> types = SpacePoller.get(space.queries().typesOf(numbers));
             for (Answer.Wait wait : page.waits()) {
                 boolean isInternal = wait.wanted().stream()
                         .allMatch(each ->

@@ -16,7 +16,7 @@ import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Story;
@@ -115,7 +115,7 @@ record ClassState(
     }
 
     private static Part part(State state, long count, long millis) {
-        return new Part(state, false, count, millis, 0, Cell.NULL, AccountFigures.Consumer.NONE);
+        return new Part(state, false, count, millis, 0, FieldPreview.NULL, AccountFigures.Consumer.NONE);
     }
 
     /** Returns the host's samples of all versions, oldest first, and then the present. */

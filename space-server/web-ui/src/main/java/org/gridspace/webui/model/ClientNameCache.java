@@ -22,7 +22,7 @@ final class ClientNameCache {
         boolean end = false;
         while (!end && clients.size() < MAX_CLIENTS) {
             Answer.Clients page =
-                    SpacePoller.get(space.onlooker().look(new Question.Clients(after), Answer.Clients.class));
+                    SpacePoller.get(space.queries().look(new Question.Clients(after), Answer.Clients.class));
             for (Answer.Client client : page.clients()) {
                 clients.put(client.client(), client);
                 after = client.client();

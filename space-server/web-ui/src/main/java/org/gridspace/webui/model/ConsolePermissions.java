@@ -66,7 +66,7 @@ public record ConsolePermissions(@Nullable Member member, Set<Right> rights, Str
         if (!showsAll && client.version() < Question.AsOwner.SINCE_VERSION) {
             require(Right.ADMINISTER); // the hosts cannot hide anything yet
         }
-        return client.onlooker()
+        return client.queries()
                 .look(
                         showsAll
                                 ? question

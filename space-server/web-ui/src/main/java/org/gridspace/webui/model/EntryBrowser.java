@@ -15,7 +15,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.Numbers;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -119,7 +119,7 @@ public final class EntryBrowser {
         var question = new Question.Browse(filter, beyond, newestFirst, count);
         CompletableFuture<Answer.Page> page = version == 0
                 ? user.look(space, question, Answer.Page.class)
-                : space.onlooker()
+                : space.queries()
                         .typesOf(List.of(version))
                         .thenCompose(types ->
                                 ofVersion(space, question, types.getOrDefault(version, EntryType.ANY), MAX_PAGES));
@@ -150,7 +150,7 @@ public final class EntryBrowser {
     }
 
     private static CompletableFuture<Map<Integer, EntryType>> typesOf(SpaceClient space, Answer.Page page) {
-        return space.onlooker().typesOf(page.rows().stream().map(Row::type).collect(Collectors.toSet()));
+        return space.queries().typesOf(page.rows().stream().map(Row::type).collect(Collectors.toSet()));
     }
 
     /**
@@ -174,7 +174,7 @@ public final class EntryBrowser {
                 .thenAccept(page -> {
                     if (page.rows().stream()
                             .flatMap(row -> row.cells().stream())
-                            .anyMatch(Cell::isHidden)) {
+                            .anyMatch(FieldPreview::isHidden)) {
                         throw new PolicyDenied("Entry #" + entry
                                 + " belongs to a job of another owner. Reading it needs the right read-jobs.");
                     }
@@ -187,7 +187,7 @@ public final class EntryBrowser {
         if (hold.client() == 0) {
             return CompletableFuture.completedFuture(null);
         }
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.Clients(hold.client() - 1), Answer.Clients.class)
                 .thenApply(clients -> HoldingClient.of(
                         clients.clients().stream()
@@ -218,7 +218,7 @@ public final class EntryBrowser {
                                 .filter(type -> type.levels().stream()
                                         .anyMatch(level -> level.className().equals(className)))
                                 .toList())
-                : space.onlooker().typesOf(List.of(version)).thenApply(known -> List.copyOf(known.values()));
+                : space.queries().typesOf(List.of(version)).thenApply(known -> List.copyOf(known.values()));
         return types.thenApply(known -> new Filter(
                 className, typed.stream().map(each -> test(each, known)).toList()));
     }

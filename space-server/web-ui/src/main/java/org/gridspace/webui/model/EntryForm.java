@@ -7,7 +7,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
 import org.gridspace.entry.EntryType;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
                 space.address().spaceId().toString());
     }
 
-    private static Input input(FieldEncoder encoder, EntryType.Field field, Cell cell) throws Exception {
+    private static Input input(FieldEncoder encoder, EntryType.Field field, FieldPreview cell) throws Exception {
         byte[] old = cell.shown();
         FieldValueFormat.DisplayValue shown = FieldValueFormat.of(cell);
         Optional<String> textType = FieldEncoder.textType(field, old).flatMap(FieldValueTextConverter::resolveTypeName);

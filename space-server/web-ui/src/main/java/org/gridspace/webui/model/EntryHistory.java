@@ -23,7 +23,7 @@ public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types,
 
     /** Asks a space. */
     public static CompletableFuture<EntryHistory> read(SpaceClient space, Question.History question) {
-        return space.onlooker().look(question, Answer.History.class).thenCompose(answer -> {
+        return space.queries().look(question, Answer.History.class).thenCompose(answer -> {
             var numbers = new HashSet<Integer>();
             for (Story story : answer.stories()) {
                 numbers.add(story.type());
@@ -32,7 +32,7 @@ public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types,
             String problem = answer.sinceMillis() == Answer.History.OFF
                     ? "the space keeps no history, because its host was started with -Dgridspace.history=0"
                     : "";
-            return space.onlooker()
+            return space.queries()
                     .typesOf(numbers)
                     .thenCombine(
                             SpaceTimeLag.readMillis(space),

@@ -9,7 +9,7 @@ import java.util.function.LongFunction;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Row;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EntryListingBuilder(
         Map<Integer, EntryType> types,
-        Function<Cell, FieldValueFormat.DisplayValue> shown,
+        Function<FieldPreview, FieldValueFormat.DisplayValue> shown,
         LongFunction<String> clients) {
     EntryBrowser.Listing listing(SpaceClient space, Answer.Page page, @Nullable HoldingClient holder) {
         var fields = new ArrayList<EntryBrowser.FieldName>();

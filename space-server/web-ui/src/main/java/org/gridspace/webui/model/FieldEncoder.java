@@ -13,7 +13,7 @@ import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
@@ -172,11 +172,11 @@ public final class FieldEncoder {
         var page = new Answer.Page(List.of(), 0, false);
         for (int i = 0; i < MAX_PAGES && page.rows().isEmpty() && !page.end(); i++) {
             var next = new Question.Browse(filter, page.reached(), true, Question.MOST_LINES);
-            page = SpacePoller.get(space.onlooker().look(next, Answer.Page.class));
+            page = SpacePoller.get(space.queries().look(next, Answer.Page.class));
         }
         var values = new ArrayList<byte[]>();
         for (RowFields row : RowFields.in(space, page)) {
-            Cell cell = row.cell(field);
+            FieldPreview cell = row.cell(field);
             if (cell.shown() != null) {
                 values.add(cell.shown());
             }

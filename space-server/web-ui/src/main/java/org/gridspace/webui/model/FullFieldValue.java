@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 
@@ -27,7 +27,7 @@ public record FullFieldValue(String name, byte[] value) {
      *     while it is being read
      */
     public static CompletableFuture<FullFieldValue> read(SpaceClient space, long entry, int place) {
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.Inspect(entry), Answer.Page.class)
                 .thenCompose(page -> {
                     if (page.rows().isEmpty()
@@ -35,8 +35,8 @@ public record FullFieldValue(String name, byte[] value) {
                         return CompletableFuture.failedFuture(entryNotFound(entry));
                     }
                     Row row = page.rows().get(0);
-                    Cell cell = row.cells().get(place);
-                    return space.onlooker().typesOf(List.of(row.type())).thenCompose(types -> {
+                    FieldPreview cell = row.cells().get(place);
+                    return space.queries().typesOf(List.of(row.type())).thenCompose(types -> {
                         EntryType type = types.getOrDefault(row.type(), EntryType.ANY);
                         String name = type.fields().get(place).name();
                         return readRemaining(space, entry, place, cell.length(), new ByteArrayOutputStream())
@@ -50,7 +50,7 @@ public record FullFieldValue(String name, byte[] value) {
         if (read.size() >= length) {
             return CompletableFuture.completedFuture(read.toByteArray());
         }
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.ReadField(entry, place, read.size()), Answer.FieldChunk.class)
                 .thenCompose(chunk -> {
                     read.writeBytes(chunk.bytes());

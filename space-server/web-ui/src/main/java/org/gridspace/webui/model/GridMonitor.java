@@ -39,7 +39,7 @@ public final class GridMonitor implements AutoCloseable {
     public static final long GONE_KEPT_MILLIS = WorkerRoster.GONE_KEPT_MILLIS;
 
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.model.GridMonitor");
+    private static final Logger LOG = System.getLogger(GridMonitor.class.getName());
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     /** The lifetime of a view. It is just under a second, so that a page that asks once a second gets each view. */

@@ -77,13 +77,13 @@ public final class JobInspector {
      * @throws Exception if the space cannot be reached or inspected
      */
     public SpaceJobs read(SpaceClient space, long now) throws Exception {
-        return read(space, SpacePoller.get(space.onlooker().look(new Question.Figures(), Answer.Figures.class)), now);
+        return read(space, SpacePoller.get(space.queries().look(new Question.Figures(), Answer.Figures.class)), now);
     }
 
     SpaceJobs read(SpaceClient space, Answer.Figures figures, long now) throws Exception {
         List<Integer> numbers =
                 figures.types().stream().map(Answer.TypeFigures::type).toList();
-        var census = new Census(figures, SpacePoller.get(space.onlooker().typesOf(numbers)));
+        var census = new Census(figures, SpacePoller.get(space.queries().typesOf(numbers)));
         if (!space.address().spaceId().equals(spaceId)) { // entry IDs start again in a new space
             spaceId = space.address().spaceId();
             specs = Map.of();
@@ -145,7 +145,7 @@ public final class JobInspector {
         boolean isNeeded = statuses.entrySet().stream()
                 .anyMatch(each -> !each.getValue().isOver() && !specs.containsKey(each.getKey()));
         if (isNeeded) {
-            termMillis = SpacePoller.get(space.onlooker().look(new Question.Queues(), Answer.Queues.class))
+            termMillis = SpacePoller.get(space.queries().look(new Question.Queues(), Answer.Queues.class))
                     .sinceMillis();
         }
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Polls one space of a {@link GridMonitor} in the background, and adds advice to its jobs. Thread-safe. */
 final class MonitoredSpace {
     // Logging configurations may use this name.
-    private static final Logger LOG = System.getLogger("org.gridspace.viewer.model.MonitoredSpace");
+    private static final Logger LOG = System.getLogger(MonitoredSpace.class.getName());
 
     /** The age from which the result of a poll no longer describes the present. */
     private static final long STALE_MILLIS = 5_000;

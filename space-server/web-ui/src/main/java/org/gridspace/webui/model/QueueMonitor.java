@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.client.account.Problem;
 import org.gridspace.client.account.SpaceAccount;
 import org.gridspace.common.QuantityFormat;
@@ -60,7 +60,7 @@ final class QueueMonitor {
             Answer.Accounts accounts,
             Map<Integer, EntryType> types) {
         static Poll of(SpaceClient space, Answer.Figures figures, Map<Integer, EntryType> types) throws Exception {
-            Onlooker queries = space.onlooker();
+            SpaceQueries queries = space.queries();
             var flows = queries.look(new Question.Flows(), Answer.Flows.class);
             var accounts = queries.look(new Question.Accounts(), Answer.Accounts.class);
             var queues = queries.look(new Question.Queues(), Answer.Queues.class);

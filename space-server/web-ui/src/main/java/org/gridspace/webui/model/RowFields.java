@@ -8,7 +8,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -25,7 +25,7 @@ record RowFields(Row row, EntryType type) {
     /** Returns a page of the entries of a class and its subclasses, starting after the given entry ID. */
     static Answer.Page page(SpaceClient space, Class<?> type, long beyond, int count) throws Exception {
         var question = new Question.Browse(new Filter(type.getName(), List.of()), beyond, false, count);
-        return SpacePoller.get(space.onlooker().look(question, Answer.Page.class));
+        return SpacePoller.get(space.queries().look(question, Answer.Page.class));
     }
 
     /** Returns about {@code most} entries of a class and its subclasses, starting after the given entry ID. */
@@ -44,7 +44,7 @@ record RowFields(Row row, EntryType type) {
     }
 
     static List<RowFields> in(SpaceClient space, Answer.Page page) throws Exception {
-        Map<Integer, EntryType> types = SpacePoller.get(space.onlooker()
+        Map<Integer, EntryType> types = SpacePoller.get(space.queries()
                 .typesOf(page.rows().stream().map(Row::type).distinct().toList()));
         return page.rows().stream()
                 .map(row -> new RowFields(row, types.getOrDefault(row.type(), EntryType.ANY)))
@@ -56,32 +56,32 @@ record RowFields(Row row, EntryType type) {
         for (String field : fields) {
             if (isCutOff(field)) {
                 Answer.Page page =
-                        SpacePoller.get(space.onlooker().look(new Question.Inspect(row.entry()), Answer.Page.class));
+                        SpacePoller.get(space.queries().look(new Question.Inspect(row.entry()), Answer.Page.class));
                 return page.rows().isEmpty() ? this : new RowFields(page.rows().get(0), type);
             }
         }
         return this;
     }
 
-    Cell cell(String field) {
+    FieldPreview cell(String field) {
         List<EntryType.Field> fields = type.fields();
         for (int i = 0; i < fields.size() && i < row.cells().size(); i++) {
             if (fields.get(i).name().equals(field)) {
                 return row.cells().get(i);
             }
         }
-        return Cell.NULL;
+        return FieldPreview.NULL;
     }
 
     boolean isCutOff(String field) {
-        Cell cell = cell(field);
+        FieldPreview cell = cell(field);
         return cell.shown() != null && !cell.isWhole();
     }
 
     /** Returns a field as text, which may be cut off and is not sanitized. */
     @Nullable
     String text(String field) {
-        Cell cell = cell(field);
+        FieldPreview cell = cell(field);
         return cell.shown() == null ? null : FieldValueFormat.of(cell).text();
     }
 
@@ -112,7 +112,7 @@ record RowFields(Row row, EntryType type) {
     }
 
     byte @Nullable [] bytes(String field) {
-        Cell cell = cell(field);
+        FieldPreview cell = cell(field);
         byte[] value = cell.shown();
         try {
             return value == null || !cell.isWhole()

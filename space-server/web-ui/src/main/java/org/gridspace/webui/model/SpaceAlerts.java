@@ -12,7 +12,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.server.replication.peers.FollowerStatus;
-import org.gridspace.webui.diagnosis.SpaceMemory;
+import org.gridspace.webui.diagnosis.CrowdedHeap;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 
 /** Builds the alerts that describe the current problems of a space. Replicas with the same problem share one alert. */
@@ -304,7 +304,7 @@ final class SpaceAlerts {
     }
 
     private static void addHeap(String space, Answer.Figures figures, List<SpaceOverview.Alert> alerts) {
-        SpaceMemory.shortageOf(figures)
+        CrowdedHeap.shortageOf(figures)
                 .ifPresent(memory -> alerts.add(new SpaceOverview.Alert(
                         memory.isFull() ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
                         "The space " + space + " " + memory + ".",

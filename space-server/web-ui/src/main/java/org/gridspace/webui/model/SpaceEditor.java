@@ -27,8 +27,8 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
 import org.gridspace.insight.FailureCause;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.server.access.Right;
@@ -112,7 +112,7 @@ public final class SpaceEditor {
         SpaceClient space = space();
         Collection<EntryType> known = version == 0
                 ? SpacePoller.get(space.census()).stream().map(TypeCount::type).toList()
-                : SpacePoller.get(space.onlooker().typesOf(List.of(version))).values();
+                : SpacePoller.get(space.queries().typesOf(List.of(version))).values();
         EntryType type = known.stream()
                 .filter(each -> each.className().equals(className)
                         && each.fields().stream()
@@ -128,7 +128,7 @@ public final class SpaceEditor {
         type.fields().forEach(field -> all.put(field.name(), values.get(field.name())));
         var encoder = new FieldEncoder(space, type);
         PackedEntry entry = encoder.change(PackedFields.pack(new byte[type.fieldCount()][]), all);
-        return new Written(SpacePoller.get(space.onlooker().write(entry, leaseMillis)), encoder.warnings());
+        return new Written(SpacePoller.get(space.queries().write(entry, leaseMillis)), encoder.warnings());
     }
 
     /**
@@ -145,7 +145,7 @@ public final class SpaceEditor {
         var encoder = new FieldEncoder(space, source.type());
         PackedEntry copy = encoder.change(packedFields(source.row()), changes);
         long lease = leaseMillis == null ? remainingMillis(source.row()) : leaseMillis;
-        return new Written(SpacePoller.get(space.onlooker().write(copy, lease)), encoder.warnings());
+        return new Written(SpacePoller.get(space.queries().write(copy, lease)), encoder.warnings());
     }
 
     /**
@@ -163,7 +163,7 @@ public final class SpaceEditor {
         }
         var encoder = new FieldEncoder(space, source.type());
         byte[] fields = encoder.change(packedFields(source.row()), changes).fields();
-        long replacement = SpacePoller.get(space.onlooker().replace(entry, fields));
+        long replacement = SpacePoller.get(space.queries().replace(entry, fields));
         if (replacement == 0) {
             Row.Hold hold = inspect(space, entry).row().hold();
             throw switch (hold.keeping()) {
@@ -180,7 +180,7 @@ public final class SpaceEditor {
     private byte[] packedFields(Row row) throws Exception {
         byte[] @Nullable [] values = new byte[row.cells().size()][];
         for (int i = 0; i < values.length; i++) {
-            Cell cell = row.cells().get(i);
+            FieldPreview cell = row.cells().get(i);
             values[i] = cell.shown() == null || cell.isWhole()
                     ? cell.shown()
                     : FullFieldValue.read(space(), row.entry(), i)
@@ -194,7 +194,7 @@ public final class SpaceEditor {
         if (row.expiresMillis() == Long.MAX_VALUE) {
             return Lease.FOREVER;
         }
-        var figures = SpacePoller.get(space().onlooker().look(new Question.Figures(), Answer.Figures.class));
+        var figures = SpacePoller.get(space().queries().look(new Question.Figures(), Answer.Figures.class));
         return Math.max(1, row.expiresMillis() - figures.nowMillis());
     }
 
@@ -206,7 +206,7 @@ public final class SpaceEditor {
             throw entryHeld(entry, hold, "taken");
         }
         try {
-            space().onlooker().leaseOf(entry).cancel();
+            space().queries().leaseOf(entry).cancel();
         } catch (UnknownLeaseException e) {
             throw entryNotFound(entry);
         }
@@ -230,7 +230,7 @@ public final class SpaceEditor {
             throw new IllegalArgumentException(
                     "Entry #" + entry + " belongs to Gridspace itself, so it was not changed.");
         } else if (found.row().hold().reason().isEmpty()
-                || !SpacePoller.get(space.onlooker().endDelay(entry, kind))) {
+                || !SpacePoller.get(space.queries().endDelay(entry, kind))) {
             throw new IllegalArgumentException("Entry #" + entry
                     + " was not changed, because it neither waits for a retry nor is postponed at this moment.");
         }
@@ -268,7 +268,7 @@ public final class SpaceEditor {
         var changes = new ArrayList<CompletableFuture<Boolean>>();
         for (long entry : entries) {
             if (find(space, entry).filter(seen::matches).isPresent()) {
-                changes.add(space.onlooker().revive(entry, removes));
+                changes.add(space.queries().revive(entry, removes));
             }
         }
         long changed = 0;
@@ -305,7 +305,7 @@ public final class SpaceEditor {
     public void renew(long entry, long leaseMillis) throws Exception {
         permission.require(Right.WRITE);
         changeableEntry(entry);
-        SpaceLease lease = space().onlooker().leaseOf(entry);
+        SpaceLease lease = space().queries().leaseOf(entry);
         try {
             lease.renew(leaseMillis);
         } catch (UnknownLeaseException | LeaseDeniedException e) {
@@ -326,7 +326,7 @@ public final class SpaceEditor {
     }
 
     private static Optional<RowFields> find(SpaceClient space, long entry) throws Exception {
-        Answer.Page page = SpacePoller.get(space.onlooker().look(new Question.Inspect(entry), Answer.Page.class));
+        Answer.Page page = SpacePoller.get(space.queries().look(new Question.Inspect(entry), Answer.Page.class));
         return RowFields.in(space, page).stream().findFirst();
     }
 
@@ -367,7 +367,7 @@ public final class SpaceEditor {
     public void abort(long transaction) throws Exception {
         cutShort(false, transaction);
         Answer.Transactions after = SpacePoller.get(
-                space().onlooker().look(new Question.Transactions(transaction - 1), Answer.Transactions.class));
+                space().queries().look(new Question.Transactions(transaction - 1), Answer.Transactions.class));
         boolean goesOn = after.transactions().stream()
                 .anyMatch(each ->
                         each.transaction() == transaction && !each.entries().isEmpty());
@@ -380,7 +380,7 @@ public final class SpaceEditor {
     private void cutShort(boolean waits, long number) throws Exception {
         permission.require(Right.ADMINISTER);
         try {
-            SpacePoller.get(space().onlooker().cutShort(waits, number));
+            SpacePoller.get(space().queries().cutShort(waits, number));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RequestRefused && RequestRefused.denialOf(e) == null) {
                 throw new IllegalArgumentException(

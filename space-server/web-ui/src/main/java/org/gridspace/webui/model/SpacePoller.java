@@ -99,7 +99,7 @@ public final class SpacePoller implements AutoCloseable {
     /** Returns whether the space was destroyed while this poller was connected to it, and has no successor yet. */
     public boolean isDestroyed() {
         SpaceClient last = client;
-        return last != null && last.onlooker().isDestroyed();
+        return last != null && last.queries().isDestroyed();
     }
 
     /** Discards what is known about the space if another one, with the given ID, has taken its name. */
@@ -357,20 +357,19 @@ public final class SpacePoller implements AutoCloseable {
 
     private SpaceOverview poll() throws Exception {
         SpaceClient space = space();
-        String place = space.onlooker().place();
-        Answer.Figures figures =
-                get(silence.watch(space.onlooker().look(new Question.Figures(), Answer.Figures.class)));
+        String place = space.queries().place();
+        Answer.Figures figures = get(silence.watch(space.queries().look(new Question.Figures(), Answer.Figures.class)));
         long nanos = System.nanoTime();
         reading = counter.update(figures, place);
-        Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));
+        Answer.Heaps heaps = get(space.queries().look(new Question.Heaps(), Answer.Heaps.class));
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
         SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
         refreshSlowParts(space, figures);
         var numbers = figures.types().stream().map(Answer.TypeFigures::type).toList();
         boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
-        Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
+        Map<Integer, EntryType> types = get(space.queries().typesOf(numbers));
         List<SpaceOverview.ClassFigures> classes = SpaceOverview.ClassFigures.of(figures, types, rateMeter);
-        Answer.Room room = get(space.onlooker().look(new Question.Room(), Answer.Room.class));
+        Answer.Room room = get(space.queries().look(new Question.Room(), Answer.Room.class));
         SpaceOverview.Figures sums = sums(figures, room, classes);
         if (hasCounted) {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
@@ -514,13 +513,13 @@ public final class SpacePoller implements AutoCloseable {
         return user.look(space, new Question.Foresee(filter, takes), Answer.Explanation.class)
                 .thenCompose(explanation -> verdict(space, explanation, filter.className()))
                 .thenCombine(
-                        space.onlooker().look(new Question.Load(filter, takes), Answer.Load.class),
+                        space.queries().look(new Question.Load(filter, takes), Answer.Load.class),
                         WaitDiagnosis::given);
     }
 
     /** Turns the space's analysis of a request into a diagnosis. */
     CompletableFuture<WaitDiagnosis> verdict(SpaceClient space, Answer.Explanation explanation, String className) {
-        return space.onlooker().typesOf(WaitExplainer.typesIn(explanation)).thenCompose(types -> {
+        return space.queries().typesOf(WaitExplainer.typesIn(explanation)).thenCompose(types -> {
             long now = nowMillis();
             var explainer = new WaitExplainer(explanation, className, types, this::clientName, now);
             return tasks.refine(space, explanation, types, explainer);

@@ -70,7 +70,7 @@ public final class SpaceRightsLookup {
 
     private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {
         try {
-            String text = SpacePoller.get(poller.space().onlooker().access(""));
+            String text = SpacePoller.get(poller.space().queries().access(""));
             AccessRules rules = before != null && before.text().equals(text) ? before : AccessRules.parse(text);
             known = rules;
             fetchedNanos = System.nanoTime();

@@ -14,10 +14,10 @@ final class SpaceTimeLag {
 
     /** Returns the milliseconds to add to a space time to get a time of day. */
     static CompletableFuture<Long> readMillis(SpaceClient space) {
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.Time(), Answer.Time.class)
                 .thenCombine(
-                        space.onlooker().look(new Question.TimeOfDay(), Answer.Time.class),
+                        space.queries().look(new Question.TimeOfDay(), Answer.Time.class),
                         (time, timeOfDay) -> timeOfDay.nowMillis() - time.nowMillis())
                 .thenApply(lag -> Math.abs(lag) < MIN_MILLIS ? 0 : lag);
     }

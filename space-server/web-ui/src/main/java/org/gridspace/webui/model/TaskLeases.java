@@ -44,7 +44,7 @@ record TaskLeases(List<Lease> all, boolean isComplete) {
         long after = 0;
         for (int page = 0; page < MAX_PAGES; page++) {
             Answer.Transactions found =
-                    SpacePoller.get(space.onlooker().look(new Question.Transactions(after), Answer.Transactions.class));
+                    SpacePoller.get(space.queries().look(new Question.Transactions(after), Answer.Transactions.class));
             for (Answer.Transaction transaction : found.transactions()) {
                 held.addAll(transaction.entries());
                 after = transaction.transaction();

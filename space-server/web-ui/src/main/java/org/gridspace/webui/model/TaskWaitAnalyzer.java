@@ -8,7 +8,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -60,7 +60,7 @@ final class TaskWaitAnalyzer {
             return cell(field).map(cell -> FieldValueFormat.of(cell).text()).orElse("");
         }
 
-        Optional<Cell> cell(String field) {
+        Optional<FieldPreview> cell(String field) {
             Row row = rows.get(0);
             List<String> names = types.getOrDefault(row.type(), EntryType.ANY).fields().stream()
                     .map(EntryType.Field::name)
@@ -116,17 +116,17 @@ final class TaskWaitAnalyzer {
                     "The program is listening for requests to cancel its job, and none has been made.",
                     ""));
         }
-        Optional<Cell> job = wanted.demands().stream()
+        Optional<FieldPreview> job = wanted.demands().stream()
                 .filter(demand -> demand.field().equals(JOB) && demand.comparison() == Filter.Comparison.IS)
                 .map(Answer.Demand::value)
-                .filter(Cell::isWhole)
+                .filter(FieldPreview::isWhole)
                 .findFirst();
         return className.equals(ResultEntry.class.getName()) && job.isPresent()
                 ? ofResult(space, job.get(), explainer)
                 : CompletableFuture.completedFuture(explainer.verdict());
     }
 
-    private CompletableFuture<WaitDiagnosis> ofResult(SpaceClient space, Cell job, WaitExplainer explainer) {
+    private CompletableFuture<WaitDiagnosis> ofResult(SpaceClient space, FieldPreview job, WaitExplainer explainer) {
         CompletableFuture<Tasks> all = rows(space, QueuedTaskEntry.class, job);
         return rows(space, JobSpecEntry.class, job)
                 .thenCombine(
@@ -134,19 +134,19 @@ final class TaskWaitAnalyzer {
                         (jobs, tasks) -> jobs.rows.isEmpty() ? explainer.verdict() : ofTasks(tasks, jobs, explainer));
     }
 
-    private static CompletableFuture<Tasks> rows(SpaceClient space, Class<?> type, Cell job) {
+    private static CompletableFuture<Tasks> rows(SpaceClient space, Class<?> type, FieldPreview job) {
         byte[] id = job.shown();
         var ofJob = new Filter(
                 type.getName(), id == null ? List.of() : List.of(new Filter.Test(JOB, Filter.Comparison.IS, id)));
         return firstPage(space, ofJob, 0)
-                .thenCompose(page -> space.onlooker()
+                .thenCompose(page -> space.queries()
                         .typesOf(page.rows().stream().map(Row::type).distinct().toList())
                         .thenApply(types -> new Tasks(page.rows(), types, page.end())));
     }
 
     /** Returns the first non-empty page. With many unrelated entries, the first pages may be empty. */
     private static CompletableFuture<Answer.Page> firstPage(SpaceClient space, Filter filter, long beyond) {
-        return space.onlooker()
+        return space.queries()
                 .look(new Question.Browse(filter, beyond, false, Question.MOST_LINES), Answer.Page.class)
                 .thenCompose(page -> page.rows().isEmpty() && !page.end()
                         ? firstPage(space, filter, page.reached())

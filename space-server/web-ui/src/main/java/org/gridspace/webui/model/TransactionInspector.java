@@ -68,7 +68,7 @@ final class TransactionInspector {
         boolean end = false;
         while (!end && all.size() < MAX_FETCHED) {
             Answer.Transactions page =
-                    SpacePoller.get(space.onlooker().look(new Question.Transactions(after), Answer.Transactions.class));
+                    SpacePoller.get(space.queries().look(new Question.Transactions(after), Answer.Transactions.class));
             for (Answer.Transaction each : page.transactions()) {
                 all.add(each);
                 after = each.transaction();
@@ -90,13 +90,13 @@ final class TransactionInspector {
         }
         long entry = transaction.entries().get(0);
         Answer.Page page = SpacePoller.get(
-                space.onlooker().look(new Question.Browse(Filter.ALL, entry - 1, false, 1), Answer.Page.class));
+                space.queries().look(new Question.Browse(Filter.ALL, entry - 1, false, 1), Answer.Page.class));
         if (page.rows().isEmpty() || page.rows().get(0).entry() != entry) {
             return HeldEntry.NONE;
         }
         Row row = page.rows().get(0);
         EntryType type =
-                SpacePoller.get(space.onlooker().typesOf(List.of(row.type()))).getOrDefault(row.type(), EntryType.ANY);
+                SpacePoller.get(space.queries().typesOf(List.of(row.type()))).getOrDefault(row.type(), EntryType.ANY);
         return new HeldEntry(entry, type.className());
     }
 

@@ -60,7 +60,7 @@ final class HtmlReport {
             TaskStream stream,
             TimingSummary timings,
             FailureList failures,
-            OutputTail output) {
+            JobOutputTail output) {
         var report = new HtmlReport();
         report.heading(job);
         statements.forEach(report::statement);
@@ -173,7 +173,7 @@ final class HtmlReport {
         end(failures.notes());
     }
 
-    private void output(OutputTail output) {
+    private void output(JobOutputTail output) {
         html.add("<section><h2>Output</h2>");
         if (output.lines().isEmpty()) {
             html.add("<p>No output was recorded.</p>");

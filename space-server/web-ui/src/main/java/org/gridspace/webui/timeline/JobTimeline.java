@@ -211,13 +211,13 @@ final class JobTimeline {
     }
 
     /** Returns the slowest finished attempts and all unfinished attempts of single tasks, slowest first. */
-    List<Attempt> slowest() {
-        List<Attempt> all = new ArrayList<>(totals.slowest);
+    List<AttemptSummary> slowest() {
+        List<AttemptSummary> all = new ArrayList<>(totals.slowest);
         all.replaceAll(attempt -> hasFailed(attempt.task(), attempt.outcome()) ? attempt.asFailed() : attempt);
         for (WorkerTimeline worker : workers.values()) {
             worker.running.values().stream()
                     .filter(timing -> timing.tasks() == 1)
-                    .forEach(timing -> all.add(Attempt.of(worker, timing, bar(worker, timing))));
+                    .forEach(timing -> all.add(AttemptSummary.of(worker, timing, bar(worker, timing))));
         }
         all.sort(TimingTotals.SLOWEST_FIRST);
         return all;

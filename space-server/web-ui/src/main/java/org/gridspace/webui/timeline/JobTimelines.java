@@ -54,8 +54,8 @@ public final class JobTimelines {
      *
      * @param task the number of a task, or null for all tasks
      */
-    public OutputTail output(RemoteSpace space, JobFacts job, @Nullable Integer task, int lines) {
-        return OutputTail.read(space, job.job(), task, lines);
+    public JobOutputTail output(RemoteSpace space, JobFacts job, @Nullable Integer task, int lines) {
+        return JobOutputTail.read(space, job.job(), task, lines);
     }
 
     /**

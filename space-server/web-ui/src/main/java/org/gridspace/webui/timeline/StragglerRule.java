@@ -35,7 +35,7 @@ final class StragglerRule {
         double median = totals.durations.quantile(0.5);
         double usual = usesMap ? Math.max(MAP_BATCH_MILLIS, median) : median;
         double limit = Math.max(MIN_FACTOR * usual, usual + MIN_EXCESS_MILLIS);
-        List<Attempt> slow = timeline.slowest().stream()
+        List<AttemptSummary> slow = timeline.slowest().stream()
                 .filter(attempt -> attempt.runMillis() > limit + warmUp(attempt, totals) && matters(attempt, job))
                 .toList();
         long finished = totals.durations.countAbove(limit);
@@ -50,7 +50,7 @@ final class StragglerRule {
     }
 
     /** Returns the time for class loading and compilation, judged by the fastest first task of any process. */
-    private static double warmUp(Attempt attempt, TimingTotals totals) {
+    private static double warmUp(AttemptSummary attempt, TimingTotals totals) {
         if (!attempt.isCold()) {
             return 0;
         }
@@ -64,19 +64,19 @@ final class StragglerRule {
                 : Math.min(2 * totals.fastestColdMillis, UNKNOWN_WARM_UP_MILLIS);
     }
 
-    private static boolean matters(Attempt attempt, JobFacts job) {
+    private static boolean matters(AttemptSummary attempt, JobFacts job) {
         return isRunning(attempt)
                 ? job.isOpen()
                 : attempt.outcome() == Bar.Outcome.RETURNED
                         && attempt.runMillis() >= MIN_SHARE_OF_JOB * job.forMillis();
     }
 
-    private static boolean isRunning(Attempt attempt) {
+    private static boolean isRunning(AttemptSummary attempt) {
         return attempt.outcome() == Bar.Outcome.RUNNING;
     }
 
-    private static Advice advice(List<Attempt> slow, JobNames labels, double median, long others) {
-        Attempt worst = slow.get(0);
+    private static Advice advice(List<AttemptSummary> slow, JobNames labels, double median, long others) {
+        AttemptSummary worst = slow.get(0);
         boolean isHolding = slow.stream().anyMatch(StragglerRule::isRunning);
         String subject = slow.size() == 1
                 ? "One straggler " + (isHolding ? "holds" : "held")

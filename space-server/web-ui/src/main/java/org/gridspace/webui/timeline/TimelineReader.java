@@ -136,7 +136,7 @@ final class TimelineReader {
 
     private static <A extends Answer> A ask(RemoteSpace space, Question question, Class<A> answer) {
         try {
-            return space.client().onlooker().look(question, answer).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return space.client().queries().look(question, answer).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | RemoteException | TimeoutException | InterruptedException e) {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();

@@ -26,7 +26,7 @@ public record TimingSummary(
         double cpuMillis,
         long peakMemoryBytes,
         DurationHistogram.Distribution durations,
-        List<Attempt> slowest,
+        List<AttemptSummary> slowest,
         Map<Integer, String> names,
         long reused,
         List<Machine> machines,

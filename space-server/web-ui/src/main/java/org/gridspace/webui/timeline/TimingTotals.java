@@ -13,8 +13,8 @@ final class TimingTotals {
     /** The number of slowest attempts that are kept. */
     static final int MAX_SLOWEST = 32;
 
-    static final Comparator<Attempt> SLOWEST_FIRST =
-            Comparator.comparingDouble(Attempt::runMillis).reversed();
+    static final Comparator<AttemptSummary> SLOWEST_FIRST =
+            Comparator.comparingDouble(AttemptSummary::runMillis).reversed();
 
     /** The size of a task or result from which on the time for handing it over counts as a transfer. */
     private static final int LARGE_BYTES = 64 << 10;
@@ -23,7 +23,7 @@ final class TimingTotals {
     private static final double SLOW_BYTES_PER_MILLI = 50_000;
 
     final DurationHistogram durations = new DurationHistogram();
-    final List<Attempt> slowest = new ArrayList<>();
+    final List<AttemptSummary> slowest = new ArrayList<>();
 
     long attempts;
     long returned; // without subtasks, so that it is comparable with the master's count
@@ -71,7 +71,7 @@ final class TimingTotals {
         boolean isSlow = slowest.size() < MAX_SLOWEST
                 || bar.runMillis() > slowest.get(MAX_SLOWEST - 1).runMillis();
         if (timing.tasks() == 1 && isSlow) {
-            slowest.add(Attempt.of(worker, timing, bar));
+            slowest.add(AttemptSummary.of(worker, timing, bar));
             slowest.sort(SLOWEST_FIRST);
             slowest.subList(Math.min(MAX_SLOWEST, slowest.size()), slowest.size())
                     .clear();

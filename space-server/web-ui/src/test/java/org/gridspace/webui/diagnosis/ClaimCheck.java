@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 
@@ -176,7 +176,7 @@ final class ClaimCheck {
         return place < 0 ? null : entry.values[place];
     }
 
-    private boolean has(KnownSpace.Known entry, String field, Cell cell) {
+    private boolean has(KnownSpace.Known entry, String field, FieldPreview cell) {
         byte[] value = value(entry, field);
         return value == null
                 ? cell.shown() == null
@@ -221,15 +221,16 @@ final class ClaimCheck {
     }
 
     /** Returns whether two different values are displayed identically. */
-    private static boolean looksTheSame(Cell value, Answer.Demand demand) {
+    private static boolean looksTheSame(FieldPreview value, Answer.Demand demand) {
         return demand.comparison() == Filter.Comparison.IS
                 && ConditionFormat.other(value, demand).equals(ConditionFormat.value(demand));
     }
 
-    private boolean isOfKind(KnownSpace.Known entry, Answer.Demand demand, String kind, Cell other) {
+    private boolean isOfKind(KnownSpace.Known entry, Answer.Demand demand, String kind, FieldPreview other) {
         byte[] value = value(entry, demand.field());
         return value != null
-                && FieldValueFormat.kind(new Cell(value.length, value), other).equals(kind);
+                && FieldValueFormat.kind(new FieldPreview(value.length, value), other)
+                        .equals(kind);
     }
 
     private boolean isClosest(TemplateMatchClaim.Closest closest) {
@@ -378,7 +379,8 @@ final class ClaimCheck {
             String column = columns.get(i);
             byte[] value = value(entry, column);
             int shown = value == null ? 0 : Math.min(value.length, 256);
-            Cell cell = value == null ? Cell.NULL : new Cell(value.length, Arrays.copyOf(value, shown));
+            FieldPreview cell =
+                    value == null ? FieldPreview.NULL : new FieldPreview(value.length, Arrays.copyOf(value, shown));
             boolean misses =
                     demands.stream().anyMatch(demand -> demand.field().equals(column) && !meets(entry, demand));
             require(

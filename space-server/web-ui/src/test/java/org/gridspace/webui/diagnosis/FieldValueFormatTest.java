@@ -9,7 +9,7 @@ import net.jini.core.entry.Entry;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +19,7 @@ class FieldValueFormatTest {
     @ValueSource(strings = {"", "x", "<script>alert(1)</script>", "שלום", "👩‍🚀", "a\u0000b\u0001"})
     void text_whole_isAsItWas(String text) {
         byte[] value = FieldValueTextConverter.parse("string", text);
-        FieldValueFormat.DisplayValue shown = FieldValueFormat.of(new Cell(value.length, value));
+        FieldValueFormat.DisplayValue shown = FieldValueFormat.of(new FieldPreview(value.length, value));
         assertThat(shown.text()).isEqualTo(text);
         assertThat(shown.whole()).isTrue();
     }
@@ -27,7 +27,8 @@ class FieldValueFormatTest {
     @Test
     void halfACharacter_isReplaced() {
         byte[] value = FieldValueTextConverter.parse("string", "a\ud800b👩\udc00");
-        assertThat(FieldValueFormat.of(new Cell(value.length, value)).text()).isEqualTo("a\ufffdb👩\ufffd");
+        assertThat(FieldValueFormat.of(new FieldPreview(value.length, value)).text())
+                .isEqualTo("a\ufffdb👩\ufffd");
     }
 
     @Test
@@ -36,7 +37,7 @@ class FieldValueFormatTest {
         byte[] value = FieldValueTextConverter.parse("string", text);
         for (int length = 1; length < value.length - 1; length++) {
             FieldValueFormat.DisplayValue shown =
-                    FieldValueFormat.of(new Cell(value.length, Arrays.copyOf(value, length)));
+                    FieldValueFormat.of(new FieldPreview(value.length, Arrays.copyOf(value, length)));
             assertThat(text).startsWith(shown.text());
             assertThat(shown.text().length()).isGreaterThanOrEqualTo((length - 1) / 3 - 1);
             assertThat(shown.whole()).isFalse();
@@ -69,7 +70,7 @@ class FieldValueFormatTest {
         var address = new Address("Main St", 7, List.of(Level.GROUND));
         byte[] value =
                 PackedFields.unpack(new EntryCodec().pack(new Parcel(address)).fields(), 1)[0];
-        FieldValueFormat.DisplayValue shown = FieldValueFormat.withParts(new Cell(value.length, value));
+        FieldValueFormat.DisplayValue shown = FieldValueFormat.withParts(new FieldPreview(value.length, value));
         assertThat(shown.readable()).isEqualTo("levels = [GROUND], number = 7, street = Main St");
         assertThat(shown.parts())
                 .contains(
@@ -81,6 +82,6 @@ class FieldValueFormatTest {
     @Test
     void bytesThatAreNoValue_areHex() {
         byte[] value = {(byte) 0xff, 1, 2};
-        assertThat(FieldValueFormat.of(new Cell(3, value)).text()).isEqualTo("ff0102");
+        assertThat(FieldValueFormat.of(new FieldPreview(3, value)).text()).isEqualTo("ff0102");
     }
 }

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Set;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.webui.NothingNoted;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +67,12 @@ final class KnownSpace extends NothingNoted {
 
     KnownSpace() {
         apply(new ServiceCommand.RaiseLevel(2));
-        var opened = (Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(1, 1), FOREVER));
+        var opened = (CommandOutcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(1, 1), FOREVER));
         session = opened.session();
         attachment = opened.attachment();
     }
 
-    Outcome apply(Command command) {
+    CommandOutcome apply(Command command) {
         return engine.apply(command, now, (request, outcome) -> ended(request.sequence(), outcome));
     }
 
@@ -81,7 +81,7 @@ final class KnownSpace extends NothingNoted {
     }
 
     int define(EntryType type) {
-        int id = ((Outcome.TypeDefined) apply(new IdempotentCommand.DefineType(session, type))).typeId();
+        int id = ((CommandOutcome.TypeDefined) apply(new IdempotentCommand.DefineType(session, type))).typeId();
         types.put(id, type);
         return id;
     }
@@ -95,15 +95,15 @@ final class KnownSpace extends NothingNoted {
         if (transaction != 0) {
             transactions.get(transaction).written.add(known);
         }
-        Outcome outcome = apply(origin().asks(n ->
+        CommandOutcome outcome = apply(origin().asks(n ->
                 new Request.Write(n, transaction, new NewEntry(type, PackedFields.pack(values), FOREVER))));
-        if (((Outcome.Written) outcome).entryId() != id) {
+        if (((CommandOutcome.Written) outcome).entryId() != id) {
             throw new IllegalStateException("another number than expected");
         }
     }
 
     /** Reads or takes an entry. Returns the ID of the wait, or 0 if the request completed immediately. */
-    long match(MatchKind kind, Template template, long transaction, long timeout) {
+    long match(MatchKind kind, EncodedTemplate template, long transaction, long timeout) {
         Command.Origin origin = origin();
         takes.put(origin.sequence(), kind.takes());
         under.put(origin.sequence(), transaction);
@@ -111,15 +111,15 @@ final class KnownSpace extends NothingNoted {
     }
 
     /** Takes one entry that matches any of the templates. */
-    long takeAny(List<Template> templates) {
+    long takeAny(List<EncodedTemplate> templates) {
         Command.Origin origin = origin();
         takes.put(origin.sequence(), true);
         under.put(origin.sequence(), 0L);
         return asked(origin, apply(origin.asks(n -> new Request.TakeBatch(n, 0, templates, FOREVER, 1))));
     }
 
-    private long asked(Command.Origin origin, Outcome outcome) {
-        if (outcome instanceof Outcome.Blocked) {
+    private long asked(Command.Origin origin, CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Blocked) {
             waits.put(origin.sequence(), ++order);
             began.put(order, now);
             return order;
@@ -128,12 +128,12 @@ final class KnownSpace extends NothingNoted {
         return 0;
     }
 
-    private void ended(long request, Outcome outcome) {
+    private void ended(long request, CommandOutcome outcome) {
         waits.remove(request);
         long transaction = under.getOrDefault(request, 0L);
-        if (outcome instanceof Outcome.Found found) {
+        if (outcome instanceof CommandOutcome.Found found) {
             met(found.entryId(), takes.get(request), transaction);
-        } else if (outcome instanceof Outcome.FoundBatch batch) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch batch) {
             batch.entries().forEach(entry -> met(entry.entryId(), true, transaction));
         }
     }
@@ -155,7 +155,8 @@ final class KnownSpace extends NothingNoted {
     }
 
     long begin(long leaseMillis) {
-        long id = ((Outcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 0, leaseMillis)))).transaction();
+        long id =
+                ((CommandOutcome.Begun) apply(origin().asks(n -> new Request.Begin(n, 0, leaseMillis)))).transaction();
         transactions.put(id, new Undecided(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), now + leaseMillis));
         return id;
     }
@@ -228,7 +229,8 @@ final class KnownSpace extends NothingNoted {
                 for (int i = 0; i < fields.size(); i++) {
                     byte[] value = entry.values[i];
                     text.append(' ').append(fields.get(i).name()).append('=');
-                    text.append(value == null ? "null" : FieldValueFormat.quoted(new Cell(value.length, value)));
+                    text.append(
+                            value == null ? "null" : FieldValueFormat.quoted(new FieldPreview(value.length, value)));
                 }
                 text.append(" writer ").append(entry.writer).append(" taker ").append(entry.taker);
                 text.append(" readers ").append(entry.readers);

@@ -15,8 +15,8 @@ import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.InspectionTask;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +124,7 @@ final class RandomWaits {
             write(types.get(random.nextInt(types.size())), one);
         } else if (what < 8) {
             int type = types.get(random.nextInt(types.size()));
-            var any = new Template(
+            var any = new EncodedTemplate(
                     type, PackedFields.pack(new byte[space.types.get(type).fieldCount()][]));
             space.match(what < 7 ? MatchKind.TAKE : MatchKind.READ, any, one, 0);
         } else if (what < 9 && open.size() < 5) {
@@ -135,7 +135,7 @@ final class RandomWaits {
     }
 
     /** Returns a template that either nearly matches an existing entry or does not match at all. */
-    private Template template(boolean anyVersion) {
+    private EncodedTemplate template(boolean anyVersion) {
         int type = types.get(random.nextInt(types.size()));
         List<EntryType.Field> fields = space.types.get(type).fields();
         KnownSpace.Known like = space.entries.get(
@@ -158,7 +158,8 @@ final class RandomWaits {
                 asked.put(fields.get(i).name(), value);
             }
         }
-        return new Template(anyVersion ? EntryType.ANY_VERSION + type : type, PackedFields.pack(values), conditions);
+        return new EncodedTemplate(
+                anyVersion ? EntryType.ANY_VERSION + type : type, PackedFields.pack(values), conditions);
     }
 
     /** Makes a random request and diagnoses it. Returns null if the request was served immediately. */
@@ -173,7 +174,7 @@ final class RandomWaits {
     }
 
     private Told foresee() {
-        Template template = template(false);
+        EncodedTemplate template = template(false);
         EntryType type = space.types.get(template.typeId());
         byte[][] values = PackedFields.unpack(template.fields(), type.fieldCount());
         var tests = new ArrayList<Filter.Test>();
@@ -190,7 +191,7 @@ final class RandomWaits {
         boolean anyVersion = random.nextInt(3) > 0;
         var open = new ArrayList<>(space.transactions.keySet());
         long under = open.isEmpty() || random.nextInt(4) > 0 ? 0 : open.get(random.nextInt(open.size()));
-        Template template = template(anyVersion);
+        EncodedTemplate template = template(anyVersion);
         boolean isPlain = asked.values().stream().allMatch(value -> value.length < LONG_TEXT.length());
         long wait = isPlain && random.nextInt(8) == 0
                 ? space.takeAny(List.of(template, template(anyVersion)))

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 import org.junit.jupiter.api.Test;
@@ -29,30 +29,30 @@ class WaitExplainerTest {
                         .toList())));
     }
 
-    private static Cell cell(String type, String text) {
+    private static FieldPreview cell(String type, String text) {
         byte[] value = FieldValueTextConverter.parse(type, text);
-        return new Cell(value.length, value);
+        return new FieldPreview(value.length, value);
     }
 
-    private static Answer.ValueCount value(Cell cell, long count, boolean resembles) {
+    private static Answer.ValueCount value(FieldPreview cell, long count, boolean resembles) {
         return new Answer.ValueCount(cell, count, resembles);
     }
 
     /** Starts building the explanation for a take of an order with the given state. */
-    private static Explained take(int type, Cell state) {
+    private static Explained take(int type, FieldPreview state) {
         return new Explained(type, state);
     }
 
     /** Builder for an explanation. */
     private static final class Explained {
         private final int type;
-        private final Cell state;
+        private final FieldPreview state;
         private List<Row> fitting = List.of();
         private Answer.Finding finding = new Answer.Finding(0, 0, List.of());
         private List<Answer.TypeFigures> classes = List.of();
         private long there = 100;
 
-        Explained(int type, Cell state) {
+        Explained(int type, FieldPreview state) {
             this.type = type;
             this.state = state;
         }

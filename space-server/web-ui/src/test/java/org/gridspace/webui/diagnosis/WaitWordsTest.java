@@ -10,8 +10,8 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.InspectionTask;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.junit.jupiter.api.Test;
 
 /** Tests the wording of diagnoses for blocked requests in a small space. */
@@ -41,7 +41,7 @@ class WaitWordsTest {
     }
 
     private WaitDiagnosis take(int type, long transaction, Object... values) {
-        var template = new Template(EntryType.ANY_VERSION + type, PackedFields.pack(values(values)));
+        var template = new EncodedTemplate(EntryType.ANY_VERSION + type, PackedFields.pack(values(values)));
         return explain(space.match(MatchKind.TAKE, template, transaction, KnownSpace.FOREVER));
     }
 
@@ -96,7 +96,7 @@ class WaitWordsTest {
     void whatTheSameTransactionHasTaken_isNoOthersFault() {
         write(order, "ADA", "paid");
         long transaction = space.begin(KnownSpace.FOREVER / 2);
-        space.match(MatchKind.TAKE, new Template(order, PackedFields.pack(values("ADA", null))), transaction, 0);
+        space.match(MatchKind.TAKE, new EncodedTemplate(order, PackedFields.pack(values("ADA", null))), transaction, 0);
         assertThat(take(order, transaction, "ADA", null).says())
                 .isEqualTo(
                         "The only Order that matches has already been taken by the same transaction that is waiting for another one.");
@@ -106,7 +106,7 @@ class WaitWordsTest {
 
     @Test
     void entryForAClientThatWasCutOff_isNamed() {
-        var template = new Template(order, PackedFields.pack(values("ADA", null)));
+        var template = new EncodedTemplate(order, PackedFields.pack(values("ADA", null)));
         long wait = space.match(MatchKind.TAKE, template, 0, KnownSpace.FOREVER);
         space.detach();
         write(order, "ADA", "paid");

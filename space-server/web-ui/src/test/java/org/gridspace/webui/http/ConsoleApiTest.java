@@ -23,8 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.StatusEntry;
@@ -71,7 +71,7 @@ class ConsoleApiTest {
         job.name = "render";
         client.write(job, 3_600_000).get();
         StatusEntry status = StatusEntry.template(JOB);
-        status.client = Onlooker.ownName();
+        status.client = SpaceQueries.ownName();
         client.write(status, 3_600_000).get();
         var directory = new ServedSpace(space);
         timer = Executors.newSingleThreadScheduledExecutor();
@@ -108,7 +108,7 @@ class ConsoleApiTest {
     /** Returns how a request fails for a guest with the given rights, or null if it succeeds. */
     private static @Nullable Throwable failureOf(ApiRoute route, Set<Right> rights) throws Exception {
         String granted = rights.stream().map(Right::toString).collect(Collectors.joining(" "));
-        client.onlooker()
+        client.queries()
                 .access("role admin everything *\nken " + granted + " *")
                 .get();
         List<String> path = List.of(pathOf(route).split("/"));

@@ -131,7 +131,7 @@ class EntryEditingTest {
     void clear() throws Exception {
         disk = DiskRoom.UNLIMITED;
         for (JsonNode line : post("/entries", Map.of()).get("lines")) {
-            remote.client().onlooker().leaseOf(line.get("entry").asLong()).cancel();
+            remote.client().queries().leaseOf(line.get("entry").asLong()).cancel();
         }
     }
 

@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import net.jini.core.entry.Entry;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Filter;
@@ -78,7 +78,7 @@ class GridApiTest {
         entry.name = "render";
         master.write(entry, HOUR);
         master.write(QueuedTaskEntry.template(job, 0), HOUR);
-        report(Onlooker.ownName());
+        report(SpaceQueries.ownName());
     }
 
     private void report(String client) throws Exception {

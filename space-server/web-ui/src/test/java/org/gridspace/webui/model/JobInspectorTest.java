@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jini.core.entry.Entry;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.job.JobNeeds;
@@ -132,7 +132,7 @@ class JobInspectorTest {
     void master_isGoneOnlyIfItsProcessHasNoSession() throws Exception {
         write(status(job("orphan", 1), 1, 0));
         StatusEntry alive = status(job("alive", 1), 1, 0);
-        alive.client = Onlooker.ownName();
+        alive.client = SpaceQueries.ownName();
         write(alive);
         assertThat(lines())
                 .extracting(
@@ -148,10 +148,10 @@ class JobInspectorTest {
     void master_thatLeavesItsResultsInTheSpace_isSilent() throws Exception {
         UUID job = job("frozen", 0);
         StatusEntry status = status(job, 1, 0);
-        status.client = Onlooker.ownName();
+        status.client = SpaceQueries.ownName();
         write(status);
         write(ResultEntry.of(job, 0, ResultEntry.Kind.RETURNED));
-        Answer.Figures now = master.onlooker()
+        Answer.Figures now = master.queries()
                 .look(new Question.Figures(), Answer.Figures.class)
                 .get(30, TimeUnit.SECONDS);
         var later = new Answer.Figures(now.nowMillis() + 60_000, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, now.types());

@@ -14,17 +14,17 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.webui.NothingNoted;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
@@ -72,9 +72,9 @@ class OperationCounterTest {
         }
     }
 
-    private Outcome apply(Command command) {
+    private CommandOutcome apply(Command command) {
         now++;
-        Outcome outcome = null;
+        CommandOutcome outcome = null;
         for (Replica replica : replicas) {
             outcome = replica.engine.apply(command, now, (request, late) -> {});
         }
@@ -86,7 +86,8 @@ class OperationCounterTest {
             replicas.add(new Replica(new SpaceEngine(i), 0, "host" + i));
         }
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.NEWEST));
-        session = ((Outcome.SessionOpened) apply(new ServiceCommand.OpenSession(new SessionId(1, 1), Long.MAX_VALUE)))
+        session = ((CommandOutcome.SessionOpened)
+                        apply(new ServiceCommand.OpenSession(new SessionId(1, 1), Long.MAX_VALUE)))
                 .session();
         for (String name : List.of("One", "Other")) {
             var field = new EntryType.Field("text", "java.lang.String");
@@ -106,20 +107,20 @@ class OperationCounterTest {
     }
 
     private void take(int type) {
-        var template = new Template(type, PackedFields.pack(new byte[1][]));
+        var template = new EncodedTemplate(type, PackedFields.pack(new byte[1][]));
         var origin = new Command.Origin(session, ++sequence);
-        Outcome outcome = apply(origin.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, 0)));
-        taken += outcome instanceof Outcome.Found ? 1 : 0;
+        CommandOutcome outcome = apply(origin.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, 0, 0)));
+        taken += outcome instanceof CommandOutcome.Found ? 1 : 0;
     }
 
     /** Performs a read, which only the leader serves. */
     private void read(int type) {
-        var template = new Template(type, PackedFields.pack(new byte[1][]));
+        var template = new EncodedTemplate(type, PackedFields.pack(new byte[1][]));
         var origin = new Command.Origin(session, ++sequence);
-        Outcome outcome = replicas.get(leader)
+        CommandOutcome outcome = replicas.get(leader)
                 .engine
                 .answerReadOnly(origin.asks(n -> new Request.Match(n, MatchKind.READ, 0, template, 0, 0)));
-        read += outcome instanceof Outcome.Found ? 1 : 0;
+        read += outcome instanceof CommandOutcome.Found ? 1 : 0;
     }
 
     private void look() {
@@ -155,11 +156,11 @@ class OperationCounterTest {
         begin();
         look();
         write(1);
-        var template = new Template(1, PackedFields.pack(new byte[1][]));
-        Outcome claimed = apply(new Command.Origin(session, ++sequence)
+        var template = new EncodedTemplate(1, PackedFields.pack(new byte[1][]));
+        CommandOutcome claimed = apply(new Command.Origin(session, ++sequence)
                 .asks(n -> new ClaimRequest.Claim(n, template, 0, new RetryPolicy(1, 0, 0), 1, 0, 0, 1)));
         look();
-        assertThat(claimed).isInstanceOf(Outcome.Attempted.class);
+        assertThat(claimed).isInstanceOf(CommandOutcome.Attempted.class);
         assertThat(counter.total().written()).isEqualTo(1);
     }
 

@@ -99,7 +99,7 @@ class QueueAccountTest {
     /** Returns the account as it will be if nothing happens for some time. */
     private SpaceAccount after(Duration time) throws Exception {
         Answer.Accounts now = sight.space()
-                .onlooker()
+                .queries()
                 .look(new Question.Accounts(), Answer.Accounts.class)
                 .get();
         SpaceAccount account = SpaceAccount.of(

@@ -16,7 +16,7 @@ import org.gridspace.insight.AccountFigures.Consumer;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Trend;
@@ -91,10 +91,17 @@ class QueueMonitorTest {
         long since = readySince == 0 ? term : readySince;
         State ofReady = state.pausedClass().isEmpty() ? State.BUSY : State.PAUSED;
         List<Part> parts = Stream.of(
-                        new Part(State.RUNNING, false, held, now, 0, Cell.NULL, Consumer.NONE),
-                        new Part(State.DEAD, false, dead, now, 5, Cell.NULL, Consumer.NONE),
-                        new Part(State.DEAD, true, blocked.entries(), since, 5, Cell.NULL, Consumer.NONE),
-                        new Part(ofReady, false, state.ready() - blocked.entries(), since, 7, Cell.NULL, Consumer.NONE))
+                        new Part(State.RUNNING, false, held, now, 0, FieldPreview.NULL, Consumer.NONE),
+                        new Part(State.DEAD, false, dead, now, 5, FieldPreview.NULL, Consumer.NONE),
+                        new Part(State.DEAD, true, blocked.entries(), since, 5, FieldPreview.NULL, Consumer.NONE),
+                        new Part(
+                                ofReady,
+                                false,
+                                state.ready() - blocked.entries(),
+                                since,
+                                7,
+                                FieldPreview.NULL,
+                                Consumer.NONE))
                 .filter(part -> part.count() > 0)
                 .toList();
         Trend trend = Trend.of(state.samples(now), state.ready() == 0 ? 0 : now - since, 0, 0);
@@ -260,7 +267,7 @@ class QueueMonitorTest {
     @Test
     void backlog_partlyBehindADeadEntry_hasNoEnd() {
         dead = 1;
-        blocked = new FlowFigures.BlockedGroups(1, 3, 5, 3, 0, Cell.NULL, "no street");
+        blocked = new FlowFigures.BlockedGroups(1, 3, 5, 3, 0, FieldPreview.NULL, "no street");
         poll(0, 101, 100, 0);
 
         assertThat(poll(5, 101, 50, 0))

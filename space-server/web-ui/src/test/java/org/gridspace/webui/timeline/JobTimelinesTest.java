@@ -221,10 +221,10 @@ class JobTimelinesTest {
         log(job, 5, "1 w one\n2 w two\n");
         log(job, 5, "1 w one\n2 w two\n12 w three\n1 w \u001b" + "x".repeat(5_000) + "\n");
 
-        OutputTail all = timelines.output(space, job.facts(), null, 3);
+        JobOutputTail all = timelines.output(space, job.facts(), null, 3);
 
         assertThat(all.lines())
-                .extracting(OutputTail.Line::text)
+                .extracting(JobOutputTail.Line::text)
                 .containsExactly("two", "three", "?" + "x".repeat(999));
         assertThat(all.notes().toString()).contains("1 earlier line", "5 lines", "cut off");
         assertThat(timelines.output(space, job.facts(), 1, 9).lines()).hasSize(2);

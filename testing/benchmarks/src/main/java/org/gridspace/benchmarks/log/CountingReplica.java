@@ -5,12 +5,12 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.log.CommandLog;
 
 /** A replica that only counts the commands applied to it. Confined to the thread of its log. */
 final class CountingReplica implements CommandLog.Replica {
-    private static final Outcome DONE = new Outcome.Done();
+    private static final CommandOutcome DONE = new CommandOutcome.Done();
 
     private final CountDownLatch leads;
     private long count;
@@ -21,7 +21,7 @@ final class CountingReplica implements CommandLog.Replica {
     }
 
     @Override
-    public Outcome apply(Command command, long nowMillis) {
+    public CommandOutcome apply(Command command, long nowMillis) {
         count++;
         return DONE;
     }

@@ -12,8 +12,8 @@ import java.util.function.LongToIntFunction;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.verify.check.ConsumerChecker;
 import org.gridspace.verify.history.ConsumerEvent;
@@ -58,13 +58,13 @@ final class ClaimObserver {
 
     void apply(SimulatedLogEntry slot) {
         Command command = slot.command();
-        Map<Command.Origin, Outcome> outcomes = new LinkedHashMap<>();
+        Map<Command.Origin, CommandOutcome> outcomes = new LinkedHashMap<>();
         long examined = engine.examinedEntries();
         int storedBefore = stored;
-        Outcome outcome = engine.apply(command, slot.stampMillis(), outcomes::put);
+        CommandOutcome outcome = engine.apply(command, slot.stampMillis(), outcomes::put);
         examined = engine.examinedEntries() - examined;
         Request request = null;
-        if (command instanceof Command.OfSession asked && !(outcome instanceof Outcome.Refused)) {
+        if (command instanceof Command.OfSession asked && !(outcome instanceof CommandOutcome.Refused)) {
             if (asked.request() instanceof ClaimRequest.Claim claim) {
                 requests.put(asked.origin(), claim);
                 outcomes.putIfAbsent(asked.origin(), outcome);
@@ -72,11 +72,11 @@ final class ClaimObserver {
                 request = asked.request();
             }
         } else if (command instanceof ServiceCommand.OpenSession opening
-                && outcome instanceof Outcome.SessionOpened opened) {
+                && outcome instanceof CommandOutcome.SessionOpened opened) {
             programs.put(
                     opened.session(), programOfSecret.applyAsInt(opening.id().low()));
         } else if (command instanceof IdempotentCommand.DefineType type
-                && outcome instanceof Outcome.TypeDefined defined) {
+                && outcome instanceof CommandOutcome.TypeDefined defined) {
             classNames.put(defined.typeId(), type.type().className());
         }
         endLostClaims(command, outcome);
@@ -90,8 +90,8 @@ final class ClaimObserver {
         reportWork(command, examined, Math.max(storedBefore, stored) + (searchesResults ? results : 0));
     }
 
-    private void endLostClaims(Command command, Outcome outcome) {
-        boolean isClosing = outcome instanceof Outcome.Done
+    private void endLostClaims(Command command, CommandOutcome outcome) {
+        boolean isClosing = outcome instanceof CommandOutcome.Done
                 && (command instanceof IdempotentCommand.CloseSession
                         || command instanceof IdempotentCommand.AbandonSession);
         new LinkedHashMap<>(open).forEach((claim, held) -> {
@@ -105,7 +105,7 @@ final class ClaimObserver {
         });
     }
 
-    private void onRequest(@Nullable Request request, Outcome outcome) {
+    private void onRequest(@Nullable Request request, CommandOutcome outcome) {
         if (request instanceof Request.Commit commit) {
             end(commit.transaction(), Ending.COMMITTED);
         } else if (request instanceof ClaimRequest.WriteIf write) {
@@ -121,7 +121,7 @@ final class ClaimObserver {
                         case REJECTED -> Ending.REJECTED;
                         case POSTPONED -> Ending.POSTPONED;
                     });
-        } else if (request instanceof ClaimRequest.Revive && outcome instanceof Outcome.Committed removed) {
+        } else if (request instanceof ClaimRequest.Revive && outcome instanceof CommandOutcome.Committed removed) {
             for (long id : removed.entryIds()) {
                 stored--;
                 events.accept(new ConsumerEvent.Buried(Objects.requireNonNull(jobsById.get(id))));
@@ -143,8 +143,8 @@ final class ClaimObserver {
         }
     }
 
-    private void onOutcome(Command.Origin origin, Outcome outcome) {
-        if (!(outcome instanceof Outcome.Attempted claimed) || !answered.add(origin)) {
+    private void onOutcome(Command.Origin origin, CommandOutcome outcome) {
+        if (!(outcome instanceof CommandOutcome.Attempted claimed) || !answered.add(origin)) {
             return;
         }
         int left = Objects.requireNonNull(requests.get(origin)).count();

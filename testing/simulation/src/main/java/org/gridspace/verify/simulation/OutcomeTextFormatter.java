@@ -3,7 +3,7 @@ package org.gridspace.verify.simulation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.heap.HeapNews;
@@ -17,29 +17,29 @@ final class OutcomeTextFormatter {
     private OutcomeTextFormatter() {}
 
     /** @param values has the entries of which the outcome contains only the heads */
-    static String of(Outcome outcome, ValueStore values) {
-        if (outcome instanceof Outcome.Found found) {
+    static String of(CommandOutcome outcome, ValueStore values) {
+        if (outcome instanceof CommandOutcome.Found found) {
             return "Found[" + one(found.entry(), values) + ", " + found.transaction() + "]";
-        } else if (outcome instanceof Outcome.FoundBatch batch) {
+        } else if (outcome instanceof CommandOutcome.FoundBatch batch) {
             return batch.entries().stream()
                     .map(entry -> one(entry, values))
                     .collect(Collectors.joining(", ", "FoundBatch[", "]"));
-        } else if (outcome instanceof Outcome.Attempted attempted) {
+        } else if (outcome instanceof CommandOutcome.Attempted attempted) {
             return attempted.entries().stream()
                     .map(each -> one(each.entry(), values) + ":" + each.transaction() + ":" + each.failedAttempts()
                             + ":" + each.reason())
                     .collect(Collectors.joining(", ", "Attempted[", "]"));
-        } else if (outcome instanceof Outcome.WrittenBatch written) {
+        } else if (outcome instanceof CommandOutcome.WrittenBatch written) {
             return "WrittenBatch" + Arrays.toString(written.entryIds()) + Arrays.toString(written.expiresAtMillis());
-        } else if (outcome instanceof Outcome.Inherited inherited) {
+        } else if (outcome instanceof CommandOutcome.Inherited inherited) {
             return "Inherited" + Arrays.toString(inherited.registrations());
-        } else if (outcome instanceof Outcome.Committed committed) {
+        } else if (outcome instanceof CommandOutcome.Committed committed) {
             return "Committed" + Arrays.toString(committed.entryIds());
-        } else if (outcome instanceof Outcome.ContentsPage page) {
+        } else if (outcome instanceof CommandOutcome.ContentsPage page) {
             return page.entries().stream()
                     .map(entry -> one(entry, values))
                     .collect(Collectors.joining(", ", "ContentsPage[", ", " + page.contents() + "]"));
-        } else if (outcome instanceof Outcome.Synced synced) {
+        } else if (outcome instanceof CommandOutcome.Synced synced) {
             HeapNews news = synced.news();
             long nodes = 0;
             for (HeapNews.Node node : news.nodes()) {

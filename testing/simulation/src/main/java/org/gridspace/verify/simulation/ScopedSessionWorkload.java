@@ -11,10 +11,10 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedEntry;
 import org.gridspace.verify.history.RecordedRequest;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
@@ -85,7 +85,7 @@ final class ScopedSessionWorkload {
                 number,
                 match.takes() ? MatchKind.TAKE : MatchKind.READ,
                 0,
-                new Template(template.typeId(), template.fields()),
+                new EncodedTemplate(template.typeId(), template.fields()),
                 match.timeoutMillis(),
                 0));
     }

@@ -6,7 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.verify.history.HistoryRecorder;
 import org.gridspace.verify.history.HistoryTime;
@@ -70,7 +70,7 @@ final class SimulatedConsensus {
      *
      * @throws IllegalStateException if the outcomes differ
      */
-    Outcome requireSameOutcome(int index, Outcome outcome, ValueStore values) {
+    CommandOutcome requireSameOutcome(int index, CommandOutcome outcome, ValueStore values) {
         String digest = OutcomeTextFormatter.of(outcome, values);
         String first = outcomes.putIfAbsent(slots.get(index), digest);
         if (first != null && !first.equals(digest) && hooks.comparesReplicas()) {

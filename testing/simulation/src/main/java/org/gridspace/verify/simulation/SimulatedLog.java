@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.log.CommandLog;
 
 /** One replica's view of the simulated command log, for the lifetime of its host process. */
@@ -182,7 +182,7 @@ final class SimulatedLog implements CommandLog {
         int index = applied++;
         lagMillis = leads ? 0 : consensus.millisSinceCommit(index);
         SimulatedLogEntry slot = consensus.slot(index);
-        Outcome outcome = replica.apply(slot.command(), slot.stampMillis());
+        CommandOutcome outcome = replica.apply(slot.command(), slot.stampMillis());
         answer(slot, consensus.requireSameOutcome(index, outcome, host.values()));
     }
 
@@ -191,7 +191,7 @@ final class SimulatedLog implements CommandLog {
         answer(slot, replica.apply(slot.command(), slot.stampMillis()));
     }
 
-    private void answer(SimulatedLogEntry slot, Outcome outcome) {
+    private void answer(SimulatedLogEntry slot, CommandOutcome outcome) {
         Receiver receiver = receivers.remove(slot);
         if (receiver != null) {
             receiver.applied(outcome, slot.stampMillis());

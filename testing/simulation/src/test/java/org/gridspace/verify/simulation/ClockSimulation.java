@@ -16,9 +16,9 @@ import org.gridspace.server.service.ReplyChannel;
 import org.gridspace.server.service.SessionConnection;
 import org.gridspace.verify.history.HistoryRecorder;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
@@ -295,7 +295,7 @@ final class ClockSimulation implements ReplyChannel {
     private void check() {
         for (Expectation each : List.copyOf(expectations)) {
             long before = kernel.nowMillis();
-            Template template = new Template(each.type, new byte[0]);
+            EncodedTemplate template = new EncodedTemplate(each.type, new byte[0]);
             EntryCounts counts = ((Reply.Counted) call(n -> new ClaimRequest.Count(n, template))).counts();
             boolean hasEnded = each.kind == Kind.LEASE ? counts.ready() == 0 : counts.ready() == 1;
             long wrongMillis = hasEnded ? each.earliestMillis - kernel.nowMillis() : before - each.latestMillis;

@@ -2,7 +2,7 @@ package org.gridspace.verify.simulation;
 
 import java.util.Map;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.wire.Request;
 
@@ -21,12 +21,12 @@ final class ContentsMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
-            if (outcome instanceof Outcome.ContentsPage page
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
+            if (outcome instanceof CommandOutcome.ContentsPage page
                     && page.last()
                     && !page.entries().isEmpty()) {
-                return new Outcome.ContentsPage(
+                return new CommandOutcome.ContentsPage(
                         page.contents(),
                         page.expiresAtMillis(),
                         true,
@@ -42,7 +42,7 @@ final class ContentsMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return Mutants.asked(command) instanceof Request.ReadContents read && Mutants.sometimes(command)
                     ? super.apply(
                             Mutants.origin(command)

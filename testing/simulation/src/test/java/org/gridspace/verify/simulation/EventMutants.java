@@ -3,8 +3,8 @@ package org.gridspace.verify.simulation;
 import java.util.HashMap;
 import java.util.Map;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.LeaseKind;
@@ -33,11 +33,11 @@ final class EventMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
             applied++;
             if (Mutants.asked(command) instanceof Request.Register register
-                    && outcome instanceof Outcome.Registered registered) {
+                    && outcome instanceof CommandOutcome.Registered registered) {
                 var origin = new Command.Origin(command.session(), FAR + registered.registration());
                 due.put(
                         applied + LIFE,
@@ -58,7 +58,7 @@ final class EventMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (command instanceof IdempotentCommand.DetachSession detach) {
                 super.apply(new IdempotentCommand.AcknowledgeEvents(detach.session(), Long.MAX_VALUE), nowMillis);
             }
@@ -72,7 +72,7 @@ final class EventMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (Mutants.asked(command) instanceof Request.Register register && register.kind() == EventKind.WRITTEN) {
                 return super.apply(
                         Mutants.origin(command)

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapGcAction;
@@ -70,7 +70,7 @@ final class GarbageMutants {
             private final UnaryOperator<HeapStep> defect = defects.get();
 
             @Override
-            public Outcome apply(Command command, long nowMillis) {
+            public CommandOutcome apply(Command command, long nowMillis) {
                 return super.apply(
                         Mutants.asked(command) instanceof HeapRequest.Sync sync
                                 ? Mutants.origin(command).asks(n -> new HeapRequest.Sync(n, defect.apply(sync.step())))
@@ -121,7 +121,7 @@ final class GarbageMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (Mutants.asked(command) instanceof HeapRequest.Sync sync) {
                 heardMillis.put(sync.step().holder(), nowMillis);
                 if (sync.step().then() instanceof HeapGcAction.Has has) {

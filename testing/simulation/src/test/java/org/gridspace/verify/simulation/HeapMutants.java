@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapChange;
@@ -127,7 +127,7 @@ final class HeapMutants {
     private static DefectInjectionHooks asks(BiFunction<HeapStep, Boolean, HeapStep> defect) {
         return Mutants.replica(honest -> new Mutants.Honest(honest) {
             @Override
-            public Outcome apply(Command command, long nowMillis) {
+            public CommandOutcome apply(Command command, long nowMillis) {
                 return Mutants.asked(command) instanceof HeapRequest.Sync sync
                         ? super.apply(
                                 Mutants.origin(command)
@@ -149,13 +149,13 @@ final class HeapMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
             if (Mutants.asked(command) instanceof HeapRequest.Sync sync
-                    && outcome instanceof Outcome.Synced synced
+                    && outcome instanceof CommandOutcome.Synced synced
                     && Mutants.sometimes(command)) {
                 HeapNews news = synced.news();
-                return new Outcome.Synced(new HeapNews(
+                return new CommandOutcome.Synced(new HeapNews(
                         news.token(),
                         news.signalled(),
                         news.epoch(),
@@ -205,7 +205,7 @@ final class HeapMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (!(Mutants.asked(command) instanceof HeapRequest.Sync sync)
                     || !(sync.step().then() instanceof HeapStep.Enter enter)) {
                 return super.apply(command, nowMillis);
@@ -225,8 +225,8 @@ final class HeapMutants {
                         List.of());
                 super.apply(new Command.Origin(holder, ++next).asks(n -> new HeapRequest.Sync(n, leave)), nowMillis);
             }
-            Outcome outcome = super.apply(command, nowMillis);
-            if (outcome instanceof Outcome.Synced synced && synced.news().token() != 0) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
+            if (outcome instanceof CommandOutcome.Synced synced && synced.news().token() != 0) {
                 inside.put(enter.node(), command.session());
                 tokens.put(enter.node(), synced.news().token());
             }
@@ -240,10 +240,10 @@ final class HeapMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
             if (Mutants.asked(command) instanceof HeapRequest.Sync sync
-                    && outcome instanceof Outcome.Refused refused
+                    && outcome instanceof CommandOutcome.Refused refused
                     && refused.reason() == Refusal.LOCK_LOST
                     && sync.step().then() instanceof HeapStep.Nothing) {
                 HeapStep changes =
@@ -275,7 +275,7 @@ final class HeapMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (!(Mutants.asked(command) instanceof HeapRequest.Sync sync)) {
                 return super.apply(command, nowMillis);
             }
@@ -295,12 +295,12 @@ final class HeapMutants {
                     signals.add(new HeapStep.Signal(monitor.node(), false));
                 }
             }
-            Outcome outcome = super.apply(
+            CommandOutcome outcome = super.apply(
                     Mutants.origin(command)
                             .asks(n -> new HeapRequest.Sync(
                                     n, with(step, step.held(), step.changes(), signals, step.then()))),
                     nowMillis);
-            if (step.then() instanceof HeapStep.Await await && outcome instanceof Outcome.Blocked) {
+            if (step.then() instanceof HeapStep.Await await && outcome instanceof CommandOutcome.Blocked) {
                 waiting.computeIfAbsent(await.monitor().node(), any -> new ArrayDeque<>())
                         .add(command.session());
             }
@@ -312,7 +312,7 @@ final class HeapMutants {
             return !(super.apply(
                                     new Command.Origin(session, ++next).asks(n -> new HeapRequest.ReadHeap(n, reading)),
                                     nowMillis)
-                            instanceof Outcome.Refused refused
+                            instanceof CommandOutcome.Refused refused
                     && refused.reason() == Refusal.SESSION_ENDED);
         }
     }
@@ -325,7 +325,7 @@ final class HeapMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return Mutants.asked(command) instanceof HeapRequest.Sync sync
                             && sync.step().then() instanceof HeapStep.Nothing
                     ? super.apply(
@@ -342,13 +342,13 @@ final class HeapMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (Mutants.asked(command) instanceof HeapRequest.Sync sync
                     && sync.step().then() instanceof HeapStep.Enter enter
                     && enter.timeoutMillis() == Long.MAX_VALUE
                     && !sync.step().held().isEmpty()
                     && Mutants.sometimes(command)) {
-                return new Outcome.Refused(Refusal.DEADLOCK, "it may come to that");
+                return new CommandOutcome.Refused(Refusal.DEADLOCK, "it may come to that");
             }
             return super.apply(command, nowMillis);
         }

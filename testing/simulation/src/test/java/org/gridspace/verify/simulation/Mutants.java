@@ -12,13 +12,13 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 
 /** Faulty logs and replicas, each with one defect that the checker must find. */
@@ -118,7 +118,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return honest.apply(command, nowMillis);
         }
 
@@ -195,9 +195,9 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return asked(command) instanceof Request.Write write && sometimes(command)
-                    ? new Outcome.Written(FAR, Long.MAX_VALUE)
+                    ? new CommandOutcome.Written(FAR, Long.MAX_VALUE)
                     : super.apply(command, nowMillis);
         }
     }
@@ -210,7 +210,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Write write) {
                 var origin = new Command.Origin(command.session(), ++next);
                 return super.apply(
@@ -228,7 +228,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Match match && match.kind().takes() && match.timeoutMillis() == 0) {
                 var origin = new Command.Origin(command.session(), ++next);
                 return super.apply(
@@ -246,7 +246,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Match match && match.kind() == MatchKind.TAKE && sometimes(command)) {
                 return super.apply(
                         origin(command)
@@ -264,22 +264,22 @@ final class Mutants {
     }
 
     private static final class StaleReads extends Honest {
-        private final Map<String, Outcome> earlier = new HashMap<>();
+        private final Map<String, CommandOutcome> earlier = new HashMap<>();
 
         StaleReads(CommandLog.Replica honest) {
             super(honest);
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
             if (asked(command) instanceof Request.Match match
                     && match.kind() == MatchKind.READ
                     && match.transaction() == 0
-                    && !(outcome instanceof Outcome.Blocked)) {
+                    && !(outcome instanceof CommandOutcome.Blocked)) {
                 String template =
                         Base64.getEncoder().encodeToString(match.template().fields());
-                Outcome stale = earlier.put(template, outcome);
+                CommandOutcome stale = earlier.put(template, outcome);
                 return stale != null && sometimes(command) ? stale : outcome;
             }
             return outcome;
@@ -292,9 +292,9 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
-            if (asked(command) instanceof Request.Match match && outcome instanceof Outcome.Found) {
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
+            if (asked(command) instanceof Request.Match match && outcome instanceof CommandOutcome.Found) {
                 long[] above = {match.sequence()};
                 super.apply(new IdempotentCommand.Acknowledge(command.session(), 0, above), nowMillis);
             }
@@ -308,11 +308,11 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Abort abort) {
-                Outcome outcome = super.apply(
+                CommandOutcome outcome = super.apply(
                         origin(command).asks(n -> new Request.Commit(n, abort.transaction(), List.of())), nowMillis);
-                return outcome instanceof Outcome.Committed ? new Outcome.Done() : outcome;
+                return outcome instanceof CommandOutcome.Committed ? new CommandOutcome.Done() : outcome;
             }
             return super.apply(command, nowMillis);
         }
@@ -324,7 +324,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Commit commit
                     && !commit.lastWrites().isEmpty()) {
                 List<NewEntry> fewer =
@@ -342,7 +342,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return asked(command) instanceof Request.Write write
                     ? super.apply(origin(command).asks(n -> new Request.Write(n, 0, write.entry())), nowMillis)
                     : super.apply(command, nowMillis);
@@ -355,7 +355,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return asked(command) instanceof Request.Match match && match.kind().takes()
                     ? super.apply(
                             origin(command)
@@ -372,7 +372,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Write write && write.entry().leaseMillis() < Long.MAX_VALUE) {
                 NewEntry entry = write.entry();
                 var shorter = new NewEntry(entry.typeId(), entry.fields(), 1 + entry.leaseMillis() / 10);
@@ -389,15 +389,15 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.WriteBatch batch) {
                 List<NewEntry> fewer = new ArrayList<>(batch.entries());
                 fewer.remove(0);
-                Outcome outcome = super.apply(
+                CommandOutcome outcome = super.apply(
                         origin(command).asks(n -> new Request.WriteBatch(n, batch.transaction(), fewer)), nowMillis);
-                if (outcome instanceof Outcome.WrittenBatch written) {
+                if (outcome instanceof CommandOutcome.WrittenBatch written) {
                     long[] ids = new long[written.entryIds().length + 1];
-                    return new Outcome.WrittenBatch(ids, new long[ids.length]);
+                    return new CommandOutcome.WrittenBatch(ids, new long[ids.length]);
                 }
                 return outcome;
             }
@@ -411,7 +411,7 @@ final class Mutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (asked(command) instanceof Request.Match match && sometimes(command)) {
                 byte[] fields = match.template().fields().clone();
                 fields[fields.length - 1] ^= 1;
@@ -421,7 +421,7 @@ final class Mutants {
                                         n,
                                         match.kind(),
                                         match.transaction(),
-                                        new Template(match.template().typeId(), fields),
+                                        new EncodedTemplate(match.template().typeId(), fields),
                                         match.timeoutMillis(),
                                         0)),
                         nowMillis);

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.log.CommandLog;
@@ -33,7 +33,7 @@ final class SessionMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             if (command instanceof ServiceCommand.BeginTerm) {
                 super.apply(new ServiceCommand.Tick(), nowMillis);
             }
@@ -56,19 +56,19 @@ final class SessionMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
             if (Mutants.asked(command) instanceof Request.OpenScope open) {
                 scopes.add(new SessionId(open.idHigh(), open.idLow()));
             } else if (command instanceof ServiceCommand.AttachSession attach
                     && scopes.contains(attach.id())
-                    && outcome instanceof Outcome.SessionOpened opened) {
+                    && outcome instanceof CommandOutcome.SessionOpened opened) {
                 scoped.add(opened.session());
             } else if (Mutants.asked(command) instanceof Request.Write write) {
                 if (!scoped.contains(command.session())) {
                     other = command.session();
                     type = write.entry().typeId();
-                } else if (outcome instanceof Outcome.Refused refused && refused.reason() == ignored) {
+                } else if (outcome instanceof CommandOutcome.Refused refused && refused.reason() == ignored) {
                     var entry = new NewEntry(
                             type, write.entry().fields(), write.entry().leaseMillis());
                     return super.apply(
@@ -85,9 +85,9 @@ final class SessionMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
+        public CommandOutcome apply(Command command, long nowMillis) {
             return Mutants.asked(command) instanceof Request.Signal
-                    ? new Outcome.Done()
+                    ? new CommandOutcome.Done()
                     : super.apply(command, nowMillis);
         }
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.wire.Request;
@@ -65,12 +65,12 @@ final class ValueMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
             if (Mutants.asked(command) instanceof Request.Match match
                     && match.kind().takes()
                     && match.transaction() == 0
-                    && outcome instanceof Outcome.Found found
+                    && outcome instanceof CommandOutcome.Found found
                     && found.transaction() == 0) {
                 taken.add(found.entryId());
             }
@@ -97,14 +97,14 @@ final class ValueMutants {
         }
 
         @Override
-        public Outcome apply(Command command, long nowMillis) {
-            Outcome outcome = super.apply(command, nowMillis);
-            if (outcome instanceof Outcome.ContentsPage page && page.contents() != 0) {
+        public CommandOutcome apply(Command command, long nowMillis) {
+            CommandOutcome outcome = super.apply(command, nowMillis);
+            if (outcome instanceof CommandOutcome.ContentsPage page && page.contents() != 0) {
                 List<FoundEntry> entries = page.entries();
                 for (int count = 1, bytes = 0; count < entries.size(); count++) {
                     bytes += entries.get(count - 1).fields().length;
                     if (bytes >= PAGE_BYTES) {
-                        return new Outcome.ContentsPage(
+                        return new CommandOutcome.ContentsPage(
                                 page.contents(), page.expiresAtMillis(), false, entries.subList(0, count));
                     }
                 }

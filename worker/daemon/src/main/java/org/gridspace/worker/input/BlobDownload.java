@@ -2,17 +2,17 @@ package org.gridspace.worker.input;
 
 import java.io.IOException;
 import java.net.ProtocolException;
-import org.gridspace.client.piece.BlobInputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.ChunkNotFoundException;
-import org.gridspace.client.piece.ChunkRejectedException;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobInputStream;
+import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.client.chunk.ChunkNotFoundException;
+import org.gridspace.client.chunk.ChunkRejectedException;
 
 /**
  * Reads stored data from a space's hosts, and tells this worker's network problems from missing or invalid data.
  * Thread-safe.
  */
-record BlobDownload(Pieces from) implements BlobSource {
+record BlobDownload(BlobClient from) implements BlobSource {
     @Override
     public void read(BlobReference blob, Reader reader) throws IOException {
         try (BlobInputStream in = from.read(blob)) {

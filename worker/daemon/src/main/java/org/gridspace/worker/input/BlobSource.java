@@ -2,7 +2,7 @@ package org.gridspace.worker.input;
 
 import java.io.IOException;
 import java.io.InputStream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 
 /** Supplies the bytes of blobs in order. Implementations are thread-safe. */
 @FunctionalInterface

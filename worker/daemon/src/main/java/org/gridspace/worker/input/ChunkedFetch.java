@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.worker.input.InputStore.Claim;
 import org.gridspace.worker.peer.ChunkStorage;
 import org.jspecify.annotations.Nullable;

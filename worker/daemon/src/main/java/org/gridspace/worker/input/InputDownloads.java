@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.peer.ChunkStorage;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +95,7 @@ public final class InputDownloads implements AutoCloseable {
     /** Returns a source that reads from the hosts of a space alone. */
     BlobSource hosts(SpaceClient client) {
         return (blob, reader) -> {
-            new BlobDownload(client.pieces()).read(blob, reader);
+            new BlobDownload(client.blobClient()).read(blob, reader);
             directBytes.add(blob.length());
         };
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
 

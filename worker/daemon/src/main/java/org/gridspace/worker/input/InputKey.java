@@ -1,6 +1,6 @@
 package org.gridspace.worker.input;
 
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.job.InputEntry;
 import org.gridspace.task.file.FileContent;
 import org.jspecify.annotations.Nullable;

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.worker.input.CachedFiles.Stamp;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InputStore {
     /** The store's messages are part of the log of the cache. */
-    private static final Logger LOG = System.getLogger("org.gridspace.worker.input.InputCache");
+    private static final Logger LOG = System.getLogger(InputStore.class.getName());
 
     private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +59,7 @@ final class InstalledJars {
             return null;
         }
         try (InputStream in = Files.newInputStream(jar);
-                BlobOutputStream hash = Pieces.referenceOnly()) {
+                BlobOutputStream hash = BlobClient.referenceOnly()) {
             byte[] content = new byte[(int) blob.length()];
             hash.write(content, 0, in.readNBytes(content, 0, content.length));
             return hash.finish().equals(blob) ? content : null;

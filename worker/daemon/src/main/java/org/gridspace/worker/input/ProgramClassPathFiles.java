@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.job.ContentKey;
 import org.gridspace.task.file.FolderArchiver.FileQuota;

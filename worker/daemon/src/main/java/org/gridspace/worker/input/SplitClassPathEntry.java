@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.zip.ZipEntry;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.disk.JarCopier;
 import org.gridspace.job.ContentKey;
 import org.gridspace.task.file.FolderArchiver;

@@ -11,9 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.ChunkFetcher;
-import org.gridspace.client.piece.ChunkNotFoundException;
+import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.client.chunk.ChunkFetcher;
+import org.gridspace.client.chunk.ChunkNotFoundException;
 
 /**
  * Deletes captured and broadcast values from a worker's disk when their master has deleted them from the hosts, or their
@@ -64,7 +64,7 @@ public final class ValueSweeper {
 
     static Hosts hostsOf(SpaceClient client) {
         return blob -> {
-            try (ChunkFetcher fetcher = client.pieces().retrying(nanos -> false).fetcher()) {
+            try (ChunkFetcher fetcher = client.blobClient().retrying(nanos -> false).fetcher()) {
                 fetcher.request(List.of(blob.root()), RESEND_MILLIS);
                 fetcher.next();
                 return false;

@@ -77,7 +77,7 @@ public final class TaskCommitter {
             task.feed().leasePolicy().lost();
             logLoss(task, failure);
             if (client != null && isUnwritten(failure)) {
-                ResultAssembler.drop(result, client.pieces(), threads);
+                ResultAssembler.drop(result, client.blobClient(), threads);
             }
         });
     }

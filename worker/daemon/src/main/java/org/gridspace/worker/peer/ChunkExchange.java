@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +101,7 @@ public final class ChunkExchange implements AutoCloseable {
                 && IntStream.range(0, blobs.size()).noneMatch(storage::wants)) {
             return () -> {};
         }
-        var chunks = new ChunkList(client.pieces(), blobs, storage);
+        var chunks = new ChunkList(client.blobClient(), blobs, storage);
         var directory = new HolderDirectory(client, job, ChunkList.contentName(blobs));
         PeerAddresses addresses = addressesFor(client);
         InetAddress own = addresses.own();
@@ -117,7 +117,7 @@ public final class ChunkExchange implements AutoCloseable {
                 var download = new Download(chunks, bytesFromHosts, bytesFromPeers);
                 var others = otherHolders(directory, addresses, listener);
                 download.run(
-                        client.pieces(), new PeerSelector(others, network.identity(), download, bannedByJob.get(job)));
+                        client.blobClient(), new PeerSelector(others, network.identity(), download, bannedByJob.get(job)));
             }
             isComplete = true;
             return share;

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class ChunkList {
     }
 
     /** Fetches the names of the chunks from the hosts, and asks the storage which of the chunks it has. */
-    ChunkList(Pieces hosts, List<BlobReference> blobs, ChunkStorage storage) throws IOException {
+    ChunkList(BlobClient hosts, List<BlobReference> blobs, ChunkStorage storage) throws IOException {
         this.storage = storage;
         for (int blob = 0; blob < blobs.size(); blob++) {
             long rest = blobs.get(blob).length();

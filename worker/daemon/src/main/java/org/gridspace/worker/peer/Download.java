@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import org.gridspace.client.piece.ChunkFetcher;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.ChunkFetcher;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.worker.peer.ChunkScheduler.HostRequest;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ final class Download {
     }
 
     /** Blocks until all chunks are written, of which at least one must be missing. */
-    void run(Pieces hosts, PeerSelector peers) throws IOException {
+    void run(BlobClient hosts, PeerSelector peers) throws IOException {
         Thread fromHost = DaemonThreads.start("gridspace-host-download", () -> fetchFrom(hosts));
         try {
             do {
@@ -80,7 +80,7 @@ final class Download {
         return ended.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    private void fetchFrom(Pieces hosts) {
+    private void fetchFrom(BlobClient hosts) {
         Deque<HostRequest> pending = new ArrayDeque<>();
         try (ChunkFetcher fetcher = hosts.fetcher()) {
             while (ended.getCount() > 0) {

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.file.FileContent;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileUploader {
     private static final int MAX_FILES = 100_000;
 
-    private final Pieces pieces;
+    private final BlobClient blobClient;
     private final Executor threads;
     private final Map<Long, BlobOutputStream> open = new HashMap<>();
     private final List<BlobReference> stored = new ArrayList<>(0);
@@ -29,8 +29,8 @@ public final class FileUploader {
     private @Nullable IOException problem;
 
     /** @param threads an executor for blocking work */
-    FileUploader(Pieces pieces, Executor threads) {
-        this.pieces = pieces;
+    FileUploader(BlobClient blobClient, Executor threads) {
+        this.blobClient = blobClient;
         this.threads = threads;
     }
 
@@ -44,7 +44,7 @@ public final class FileUploader {
                     "the task sent more than " + TaskRequestChannel.MAX_OPEN_FILES + " files at once");
         }
         try {
-            open.computeIfAbsent(number, unused -> pieces.store()).write(part);
+            open.computeIfAbsent(number, unused -> blobClient.store()).write(part);
         } catch (IOException e) {
             problem = e;
         }
@@ -59,7 +59,7 @@ public final class FileUploader {
             throw problem;
         }
         BlobOutputStream begun = open.remove(number);
-        try (BlobOutputStream out = begun == null ? pieces.store() : begun) {
+        try (BlobOutputStream out = begun == null ? blobClient.store() : begun) {
             BlobReference blob = out.finish();
             (number >= TaskRequestChannel.TEMPORARY_FILES ? temporary : stored).add(blob);
             return blob;
@@ -85,8 +85,8 @@ public final class FileUploader {
         stored.addAll(temporary);
         if (!open.isEmpty() || !stored.isEmpty()) {
             threads.execute(() -> {
-                open.values().forEach(out -> ResultAssembler.undo(out, pieces));
-                stored.forEach(blob -> ResultAssembler.drop(blob, pieces));
+                open.values().forEach(out -> ResultAssembler.undo(out, blobClient));
+                stored.forEach(blob -> ResultAssembler.drop(blob, blobClient));
             });
         }
     }

@@ -26,9 +26,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.TreeDeleter;
 import org.gridspace.server.net.ConnectionLimits;
@@ -56,7 +56,7 @@ class InputCacheTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private SpaceServer server;
     private SpaceClient client;
-    private InputCache.InputSource pieces;
+    private InputCache.InputSource blobClient;
     private FakeInputDisk disk;
     private InputCache cache;
 
@@ -65,7 +65,7 @@ class InputCacheTest {
         server = SpaceServer.start(
                 new SpaceServerConfig("inputs", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClient.connect(server.address());
-        pieces = InputCache.from(new BlobDownload(client.pieces()));
+        blobClient = InputCache.from(new BlobDownload(client.blobClient()));
         disk = new FakeInputDisk(folder);
         disk.freeBytes = 100 * SIZE;
         cache = disk.cache(threads);
@@ -81,7 +81,7 @@ class InputCacheTest {
     private InputKey stored(int seed) throws IOException {
         byte[] bytes = new byte[SIZE];
         new Random(seed).nextBytes(bytes);
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             out.write(bytes);
             return new InputKey("some", false, out.finish());
         }
@@ -94,27 +94,27 @@ class InputCacheTest {
     @Test
     void borrow_sameInputTwice_isOneFile() throws Exception {
         InputKey wanted = stored(1);
-        InputLoan first = cache.borrow(wanted, UUID.randomUUID(), pieces);
-        InputLoan second = cache.borrow(wanted, UUID.randomUUID(), pieces);
+        InputLoan first = cache.borrow(wanted, UUID.randomUUID(), blobClient);
+        InputLoan second = cache.borrow(wanted, UUID.randomUUID(), blobClient);
         assertThat(get(first)).isEqualTo(get(second)).hasSize(SIZE);
         first.end();
         second.end();
-        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), pieces))).isEqualTo(get(first));
+        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), blobClient))).isEqualTo(get(first));
     }
 
     @Test
     void borrow_othersNeedTheRoom_removesTheLongestUnwantedThatNobodyUses() throws Exception {
-        InputLoan used = cache.borrow(stored(1), UUID.randomUUID(), pieces);
-        InputLoan old = cache.borrow(stored(2), UUID.randomUUID(), pieces);
+        InputLoan used = cache.borrow(stored(1), UUID.randomUUID(), blobClient);
+        InputLoan old = cache.borrow(stored(2), UUID.randomUUID(), blobClient);
         get(old);
-        InputLoan recent = cache.borrow(stored(3), UUID.randomUUID(), pieces);
+        InputLoan recent = cache.borrow(stored(3), UUID.randomUUID(), blobClient);
         Path oldest = get(old);
         get(used);
         get(recent);
         old.end();
         recent.end();
         disk.freeBytes = 3 * CHARGED + 2; // 3 cached + 3 free, of which the cache may use half
-        assertThat(get(cache.borrow(stored(4), UUID.randomUUID(), pieces))).exists();
+        assertThat(get(cache.borrow(stored(4), UUID.randomUUID(), blobClient))).exists();
         assertThat(oldest).doesNotExist();
         assertThat(get(used)).exists();
         assertThat(get(recent)).exists();
@@ -122,9 +122,9 @@ class InputCacheTest {
 
     @Test
     void borrow_noRoomThoughAllUnusedAreGone_isRefused() throws Exception {
-        get(cache.borrow(stored(1), UUID.randomUUID(), pieces));
+        get(cache.borrow(stored(1), UUID.randomUUID(), blobClient));
         disk.freeBytes = SIZE;
-        assertThatThrownBy(() -> get(cache.borrow(stored(2), UUID.randomUUID(), pieces)))
+        assertThatThrownBy(() -> get(cache.borrow(stored(2), UUID.randomUUID(), blobClient)))
                 .hasCauseInstanceOf(IOException.class)
                 .hasMessageContaining("not enough disk space on the worker");
     }
@@ -132,14 +132,14 @@ class InputCacheTest {
     /** The writer of an input's entry can claim any length. */
     @Test
     void borrow_lengthThatNoDiskHas_isRefusedAndTakesNobodysRoom() throws Exception {
-        InputLoan used = cache.borrow(stored(1), UUID.randomUUID(), pieces);
-        InputLoan unused = cache.borrow(stored(2), UUID.randomUUID(), pieces);
+        InputLoan used = cache.borrow(stored(1), UUID.randomUUID(), blobClient);
+        InputLoan unused = cache.borrow(stored(2), UUID.randomUUID(), blobClient);
         get(used);
         Path stays = get(unused);
         unused.end();
         BlobReference endless =
                 new BlobReference(Long.MAX_VALUE, stored(3).content().root());
-        assertThatThrownBy(() -> get(cache.borrow(new InputKey("some", false, endless), UUID.randomUUID(), pieces)))
+        assertThatThrownBy(() -> get(cache.borrow(new InputKey("some", false, endless), UUID.randomUUID(), blobClient)))
                 .hasMessageContaining("not enough disk space on the worker");
         assertThat(stays).exists();
     }
@@ -150,7 +150,7 @@ class InputCacheTest {
         var busy = disk.cache(begun::add);
         List<InputLoan> loans = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
-            loans.add(busy.borrow(stored(i), UUID.randomUUID(), pieces));
+            loans.add(busy.borrow(stored(i), UUID.randomUUID(), blobClient));
         }
         int preparations = begun.size();
         List.copyOf(begun).forEach(Runnable::run); // reserve space and queue the fetches
@@ -163,19 +163,19 @@ class InputCacheTest {
     @Test
     void borrow_fetchThatEndsWithAnError_isTold() throws Exception {
         InputKey wanted = stored(1);
-        Pieces broken = new Pieces(() -> {
+        BlobClient broken = new BlobClient(() -> {
             throw new OutOfMemoryError("heap");
         });
         assertThatThrownBy(
                         () -> get(cache.borrow(wanted, UUID.randomUUID(), InputCache.from(new BlobDownload(broken)))))
                 .hasCauseInstanceOf(OutOfMemoryError.class);
-        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), pieces))).hasSize(SIZE);
+        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), blobClient))).hasSize(SIZE);
     }
 
     @Test
     void borrow_workerThatEnds_isTold() throws Exception {
         threads.shutdown();
-        assertThatThrownBy(() -> get(cache.borrow(stored(1), UUID.randomUUID(), pieces)))
+        assertThatThrownBy(() -> get(cache.borrow(stored(1), UUID.randomUUID(), blobClient)))
                 .hasCauseInstanceOf(RejectedExecutionException.class);
     }
 
@@ -204,7 +204,7 @@ class InputCacheTest {
         Files.createDirectories(made.resolve("a/b"));
         Files.writeString(made.resolve("a/b/one.txt"), "eins");
         Files.createDirectory(made.resolve("empty"));
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             FolderArchiver.write(made, out);
             return new InputKey("maps", true, out.finish());
         }
@@ -212,7 +212,7 @@ class InputCacheTest {
 
     @Test
     void borrow_folder_isOneWithTheSameFiles(@TempDir Path made) throws Exception {
-        Path copy = get(cache.borrow(stored(made), UUID.randomUUID(), pieces));
+        Path copy = get(cache.borrow(stored(made), UUID.randomUUID(), blobClient));
         assertThat(copy).hasFileName("maps");
         assertThat(copy.resolve("a/b/one.txt")).hasContent("eins");
         assertThat(copy.resolve("empty")).isEmptyDirectory();
@@ -221,16 +221,16 @@ class InputCacheTest {
     /** An archive of a few megabytes can hold 100,000 directories, which take hundreds of megabytes on disk. */
     @Test
     void borrow_folderOfSmallFiles_countsWithWhatTheyTakeOfADisk(@TempDir Path made) throws Exception {
-        InputLoan small = cache.borrow(stored(made), UUID.randomUUID(), pieces);
+        InputLoan small = cache.borrow(stored(made), UUID.randomUUID(), blobClient);
         Path copy = get(small);
         small.end();
         disk.freeBytes = 8 * 4096;
-        get(cache.borrow(oneByte("other"), UUID.randomUUID(), pieces));
+        get(cache.borrow(oneByte("other"), UUID.randomUUID(), blobClient));
         assertThat(copy).doesNotExist();
     }
 
     private InputKey oneByte(String name) throws IOException {
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             out.write(1);
             return new InputKey(name, false, out.finish());
         }
@@ -238,7 +238,7 @@ class InputCacheTest {
 
     /** Stores a small archive in which each entry implies 50 directories. */
     private BlobReference deepFolders(int entries) throws IOException {
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             var zip = new ZipOutputStream(out);
             for (int i = 0; i < entries; i++) {
                 zip.putNextEntry(new ZipEntry(i + "/" + "d/".repeat(49)));
@@ -257,7 +257,7 @@ class InputCacheTest {
         BlobReference archive = deepFolders(4);
         UUID job = UUID.randomUUID();
         var created = new AtomicInteger();
-        InputCache.InputSource counting = (wanted, file, quota) -> pieces.copy(wanted, file, () -> {
+        InputCache.InputSource counting = (wanted, file, quota) -> blobClient.copy(wanted, file, () -> {
             quota.reserveFile();
             created.incrementAndGet();
         });
@@ -270,7 +270,7 @@ class InputCacheTest {
 
         assertThat(created.get()).isBetween(300, 375); // three quarters of half of 1,000 blocks or inodes
         assertThat(folder.toFile().list()).hasSize(1);
-        assertThat(get(cache.borrow(new InputKey("other", true, archive), UUID.randomUUID(), pieces)))
+        assertThat(get(cache.borrow(new InputKey("other", true, archive), UUID.randomUUID(), blobClient)))
                 .isDirectory();
     }
 
@@ -279,10 +279,10 @@ class InputCacheTest {
         disk.freeFiles = 16;
         UUID job = UUID.randomUUID();
         for (int i = 0; i < 3; i++) {
-            get(cache.borrow(oneByte("n" + i), job, pieces));
+            get(cache.borrow(oneByte("n" + i), job, blobClient));
             disk.freeFiles -= 2;
         }
-        assertThatThrownBy(() -> get(cache.borrow(oneByte("more"), job, pieces)))
+        assertThatThrownBy(() -> get(cache.borrow(oneByte("more"), job, blobClient)))
                 .hasMessageContaining("6 files and directories");
     }
 
@@ -304,9 +304,9 @@ class InputCacheTest {
         });
         written.get();
         try {
-            assertThat(get(cache.borrow(stored(2), job, pieces))).hasSize(SIZE);
+            assertThat(get(cache.borrow(stored(2), job, blobClient))).hasSize(SIZE);
             disk.freeBytes -= SIZE;
-            assertThatThrownBy(() -> get(cache.borrow(new InputKey("again", true, large.content()), job, pieces)))
+            assertThatThrownBy(() -> get(cache.borrow(new InputKey("again", true, large.content()), job, blobClient)))
                     .hasMessageContaining("not enough disk space");
         } finally {
             mayFinish.complete(null);
@@ -332,8 +332,8 @@ class InputCacheTest {
     @Test
     void borrow_afterAFileWasChanged_fetchesAgain() throws Exception {
         InputKey wanted = stored(1);
-        overwrite(get(cache.borrow(wanted, UUID.randomUUID(), pieces)), new byte[1]);
-        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), pieces))).hasSize(SIZE);
+        overwrite(get(cache.borrow(wanted, UUID.randomUUID(), blobClient)), new byte[1]);
+        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), blobClient))).hasSize(SIZE);
     }
 
     private static void overwrite(Path file, byte[] content) throws IOException {
@@ -347,16 +347,16 @@ class InputCacheTest {
         InputKey intact = stored(made);
         InputKey damaged = stored(2);
         InputKey decrypted = stored(3);
-        get(before.borrow(intact, UUID.randomUUID(), pieces));
-        get(before.borrow(decrypted, UUID.randomUUID(), pieces::copy));
-        Path file = get(before.borrow(damaged, UUID.randomUUID(), pieces));
+        get(before.borrow(intact, UUID.randomUUID(), blobClient));
+        get(before.borrow(decrypted, UUID.randomUUID(), blobClient::copy));
+        Path file = get(before.borrow(damaged, UUID.randomUUID(), blobClient));
         byte[] content = Files.readAllBytes(file);
         overwrite(file, new byte[SIZE]);
         Files.writeString(index.resolve("malformed"), "1 2");
         List<InputKey> fetched = new CopyOnWriteArrayList<>();
         InputCache.InputSource counting = (wanted, to, quota) -> {
             fetched.add(wanted);
-            pieces.copy(wanted, to, quota);
+            blobClient.copy(wanted, to, quota);
         };
 
         InputCache after = disk.cache(threads);
@@ -371,10 +371,10 @@ class InputCacheTest {
     @Test
     void borrow_inTheNextWorker_evictsEarlierInputsForRoom(@TempDir Path index) throws Exception {
         disk.index = new InputIndex(index, true);
-        Path earlier = get(disk.cache(threads).borrow(stored(1), UUID.randomUUID(), pieces));
+        Path earlier = get(disk.cache(threads).borrow(stored(1), UUID.randomUUID(), blobClient));
         disk.freeBytes = 2 * CHARGED;
 
-        get(disk.cache(threads).borrow(stored(2), UUID.randomUUID(), pieces));
+        get(disk.cache(threads).borrow(stored(2), UUID.randomUUID(), blobClient));
 
         assertThat(earlier).doesNotExist();
         assertThat(index.toFile().list()).hasSize(1);
@@ -398,9 +398,10 @@ class InputCacheTest {
     void borrow_refusedInputThatAnotherTaskNowUses_endsTheFault() throws Exception {
         InputKey wanted = stored(1);
         disk.freeBytes = 0;
-        WorkerFault fault = WorkerFault.in(catchThrowable(() -> get(cache.borrow(wanted, UUID.randomUUID(), pieces))));
+        WorkerFault fault =
+                WorkerFault.in(catchThrowable(() -> get(cache.borrow(wanted, UUID.randomUUID(), blobClient))));
         disk.freeBytes = 3 * CHARGED;
-        get(cache.borrow(wanted, UUID.randomUUID(), pieces));
+        get(cache.borrow(wanted, UUID.randomUUID(), blobClient));
         disk.freeBytes -= CHARGED;
 
         assertThat(fault.isOver()).isTrue();
@@ -440,17 +441,17 @@ class InputCacheTest {
     @Test
     void borrow_afterTheCacheWasDeleted_fetchesAgain() throws Exception {
         InputKey wanted = stored(1);
-        get(cache.borrow(wanted, UUID.randomUUID(), pieces));
+        get(cache.borrow(wanted, UUID.randomUUID(), blobClient));
         TreeDeleter.delete(folder);
-        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), pieces))).hasSize(SIZE);
+        assertThat(get(cache.borrow(wanted, UUID.randomUUID(), blobClient))).hasSize(SIZE);
     }
 
     @Test
     void borrow_afterOneFileOfAFolderWasDeleted_fetchesAgain(@TempDir Path made) throws Exception {
         InputKey wanted = stored(made);
-        Files.delete(get(cache.borrow(wanted, UUID.randomUUID(), pieces)).resolve("a/b/one.txt"));
+        Files.delete(get(cache.borrow(wanted, UUID.randomUUID(), blobClient)).resolve("a/b/one.txt"));
         await().untilAsserted(() -> assertThat(
-                        get(cache.borrow(wanted, UUID.randomUUID(), pieces)).resolve("a/b/one.txt"))
+                        get(cache.borrow(wanted, UUID.randomUUID(), blobClient)).resolve("a/b/one.txt"))
                 .hasContent("eins"));
     }
 }

@@ -20,8 +20,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.disk.TreeDeleter;
 import org.gridspace.server.net.SpaceServer;
@@ -93,7 +93,7 @@ class InputDownloadsTest {
     }
 
     private BlobReference store(byte[] bytes) throws IOException {
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             out.write(bytes);
             return out.finish();
         }
@@ -148,7 +148,7 @@ class InputDownloadsTest {
 
         @Override
         public BlobSource hosts() {
-            return new BlobDownload(client.pieces());
+            return new BlobDownload(client.blobClient());
         }
 
         void deliver(InputKey input, int... chunks) throws IOException {
@@ -322,7 +322,7 @@ class InputDownloadsTest {
         InputDownloads worker = worker(disk);
         InputKey cached = file("own.jar", random(2, 2 * CHUNK));
         get(worker, cached);
-        client.pieces().drop(cached.content());
+        client.blobClient().drop(cached.content());
 
         List<InputLoan> loans = worker.borrow(List.of(cached, file("library.jar", content)), job, client);
 

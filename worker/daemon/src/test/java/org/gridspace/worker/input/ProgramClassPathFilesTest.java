@@ -26,8 +26,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.grid.upload.SplitJar;
 import org.gridspace.job.ContentKey;
@@ -76,7 +76,7 @@ class ProgramClassPathFilesTest {
     }
 
     private ClassPathEntry stored(String name, byte[] content) throws IOException {
-        try (BlobOutputStream out = client.pieces().store()) {
+        try (BlobOutputStream out = client.blobClient().store()) {
             out.write(content);
             return new ClassPathEntry(out.finish().toString(), name);
         }

@@ -24,8 +24,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.ChunkNotFoundException;
+import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.client.chunk.ChunkNotFoundException;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.keys.Identity;
@@ -308,7 +308,8 @@ class ChunkExchangeTest extends SwarmScenario {
     void ticket_afterTwoRenewals_isRefused() throws Exception {
         Data data = store(SMALL);
         PeerServer server = closing(new PeerServer(Identity.ANONYMOUS, PeerSettings.DEFAULT));
-        var chunks = new ChunkList(master.pieces(), data.blobs(), data.storage().filled());
+        var chunks =
+                new ChunkList(master.blobClient(), data.blobs(), data.storage().filled());
         var advertisement = new Advertisement(server, server.listenOn(LOOPBACK), directory(data), chunks);
         advertisement.renew().join();
         ChunkHolderEntry first = holders(data).get(0);

@@ -87,7 +87,8 @@ class SecuredChunkExchangeTest extends SwarmScenario {
         Identity lender = lender("busy");
         var directory = new HolderDirectory(withTask(lender).client, job, ChunkList.contentName(data.blobs()));
         PeerServer server = closing(new PeerServer(lender, PeerSettings.DEFAULT));
-        var chunks = new ChunkList(master.pieces(), data.blobs(), data.storage().filled());
+        var chunks =
+                new ChunkList(master.blobClient(), data.blobs(), data.storage().filled());
         var advertisement = new Advertisement(server, server.listenOn(LOOPBACK), directory, chunks);
 
         int accepted = 0;

@@ -19,8 +19,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.net.ssl.SSLException;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.keys.GridSockets;
@@ -139,7 +139,7 @@ abstract class SwarmScenario {
     Data store(List<byte[]> blobs) throws IOException {
         List<BlobReference> references = new ArrayList<>();
         for (byte[] bytes : blobs) {
-            try (BlobOutputStream out = master.pieces().store()) {
+            try (BlobOutputStream out = master.blobClient().store()) {
                 out.write(bytes);
                 references.add(out.finish());
             }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobInputStream;
-import org.gridspace.client.piece.BlobOutputStream;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobInputStream;
+import org.gridspace.client.chunk.BlobOutputStream;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.server.net.ConnectionLimits;
@@ -32,14 +32,14 @@ class ResultAssemblerTest {
     private final ResultEntry entry = new ResultEntry();
     private SpaceServer server;
     private SpaceClient client;
-    private Pieces pieces;
+    private BlobClient blobClient;
 
     @BeforeEach
     void start() throws IOException {
         server = SpaceServer.start(
                 new SpaceServerConfig("results", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClient.connect(server.address());
-        pieces = client.pieces();
+        blobClient = client.blobClient();
     }
 
     @AfterEach
@@ -49,35 +49,35 @@ class ResultAssemblerTest {
     }
 
     private void read(BlobReference stored) throws IOException {
-        try (BlobInputStream in = pieces.read(stored)) {
+        try (BlobInputStream in = blobClient.read(stored)) {
             assertThat(in.readAllBytes()).isEqualTo(LONG);
         }
     }
 
     @Test
     void drop_longResultThatNobodyReads_leavesTheHosts() throws Exception {
-        var parts = new ResultAssembler(pieces, later::add, false, null);
+        var parts = new ResultAssembler(blobClient, later::add, false, null);
         parts.finish(LONG, entry);
         parts.close();
         BlobReference stored = BlobReference.of(entry.value);
         read(stored);
-        ResultAssembler.drop(entry, pieces, later::add);
+        ResultAssembler.drop(entry, blobClient, later::add);
         later.forEach(Runnable::run);
         assertThatThrownBy(() -> read(stored)).hasMessageContaining("no longer have chunk");
     }
 
     @Test
     void close_taskKilledWithinItsResult_dropsWhatCameOfIt() throws Exception {
-        var parts = new ResultAssembler(pieces, later::add, false, null);
+        var parts = new ResultAssembler(blobClient, later::add, false, null);
         parts.add(LONG);
         parts.close();
         later.forEach(Runnable::run);
         BlobReference same;
-        try (BlobOutputStream out = pieces.store()) {
+        try (BlobOutputStream out = blobClient.store()) {
             out.write(LONG);
             same = out.finish();
         }
-        pieces.drop(same); // the last reference, provided that close() released the other
+        blobClient.drop(same); // the last reference, provided that close() released the other
         assertThatThrownBy(() -> read(same)).hasMessageContaining("no longer have chunk");
     }
 

@@ -14,8 +14,8 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.ReplyCodec;
 import org.gridspace.wire.Request;
@@ -178,7 +178,7 @@ final class FakeGrid implements TaskRequestHandler {
         return false;
     }
 
-    private boolean matches(Template template, NewEntry entry) {
+    private boolean matches(EncodedTemplate template, NewEntry entry) {
         if (template.typeId() != entry.typeId()) {
             return false;
         }

@@ -129,7 +129,7 @@ class HeapGatewayTest {
                 reading,
                 subtasks,
                 inputs,
-                new ResultAssembler(client.pieces(), threads, false, null),
+                new ResultAssembler(client.blobClient(), threads, false, null),
                 new OutputForwarder(entry, "worker", new OutputForwarderTest.Paper(false)),
                 new BlockedTaskDetector(() -> 0, () -> false, () -> {}, () -> {}),
                 threads);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -79,7 +79,7 @@ class StallDetectorTest {
 
     @Test
     void isStalled_anotherThreadPollsForAnEntry_isTrue() {
-        var poll = new Request.Match(2, MatchKind.READ_IF_EXISTS, 0, new Template(2, new byte[] {0}), 10_000, 0);
+        var poll = new Request.Match(2, MatchKind.READ_IF_EXISTS, 0, new EncodedTemplate(2, new byte[] {0}), 10_000, 0);
         detector.asks(new Request.AcquireLock(1, "lock", Long.MAX_VALUE));
         for (int i = 0; i < 11; i++) {
             detector.asks(poll).accept(new Reply.NothingFound(2));
@@ -92,7 +92,7 @@ class StallDetectorTest {
 
     @Test
     void isStalled_longWaitForAnEntry_isFalse() {
-        detector.asks(new Request.Match(1, MatchKind.TAKE, 0, new Template(2, new byte[] {0}), 60_000, 0));
+        detector.asks(new Request.Match(1, MatchKind.TAKE, 0, new EncodedTemplate(2, new byte[] {0}), 60_000, 0));
         pass(30_000, true);
 
         assertThat(detector.isStalled()).isFalse();

@@ -41,10 +41,10 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.task.JobBound;
 import org.gridspace.task.JobSpace;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.ReplyCodec;
 import org.gridspace.wire.Request;
@@ -181,7 +181,7 @@ class TaskGatewayTest {
                 name -> client.readIfExists(InputEntry.template(entry.job, name), 0)
                         .future());
         OutputForwarder outputForwarder = new OutputForwarder(entry, "worker", new OutputForwarderTest.Paper(false));
-        ResultAssembler result = new ResultAssembler(client.pieces(), writers, false, null);
+        ResultAssembler result = new ResultAssembler(client.blobClient(), writers, false, null);
         TaskGateway gateway = new TaskGateway(
                 entry.job,
                 1,
@@ -211,7 +211,7 @@ class TaskGatewayTest {
 
     private Request.Match take(long number, int type, UUID job, String key) {
         PackedEntry template = codec.pack(Note.of(job, key, null));
-        return new Request.Match(number, MatchKind.TAKE, 0, new Template(type, template.fields()), 600_000, 0);
+        return new Request.Match(number, MatchKind.TAKE, 0, new EncodedTemplate(type, template.fields()), 600_000, 0);
     }
 
     private Request.Write write(long number, int type, Note note) {
@@ -272,7 +272,7 @@ class TaskGatewayTest {
         space.shared("hits", 0).update(hits -> hits + 1);
 
         var all = new Question.Browse(new Filter(JobBound.class.getName(), List.of()), 0, false, 10);
-        assertThat(client.onlooker()
+        assertThat(client.queries()
                         .look(all, Answer.Page.class)
                         .get(SECONDS, TimeUnit.SECONDS)
                         .rows())
@@ -292,7 +292,7 @@ class TaskGatewayTest {
 
         gateway.onRequest(frame(take(2, type, theirs, "secret")));
         gateway.onRequest(frame(take(3, type, null, "secret")));
-        gateway.onRequest(frame(new Request.Match(4, MatchKind.TAKE, 0, new Template(0, new byte[0]), 0, 0)));
+        gateway.onRequest(frame(new Request.Match(4, MatchKind.TAKE, 0, new EncodedTemplate(0, new byte[0]), 0, 0)));
         gateway.onRequest(frame(write(5, type, Note.of(theirs, "secret", "forged"))));
         gateway.onRequest(frame(write(6, type, Note.of(null, "secret", "of nobody"))));
         gateway.onRequest(frame(new Request.Begin(7, 1L << 41, 1_000)));

@@ -30,7 +30,7 @@ import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.net.ConnectionLimits;
@@ -124,12 +124,12 @@ class SpaceTaskFeedTest {
                     && asked.request() instanceof Request.Match match
                     && match.holdMillis() > 0
                     && taken.getAndIncrement() > 0) {
-                receiver.applied(new Outcome.Refused(Refusal.LIMIT, "full"), nowMillis);
+                receiver.applied(new CommandOutcome.Refused(Refusal.LIMIT, "full"), nowMillis);
             } else if (deniesLookups
                     && command instanceof Command.OfSession asked
                     && asked.request() instanceof Request.Match match
                     && match.kind() == MatchKind.READ_IF_EXISTS) {
-                receiver.applied(new Outcome.Refused(Refusal.DENIED, "denied"), nowMillis);
+                receiver.applied(new CommandOutcome.Refused(Refusal.DENIED, "denied"), nowMillis);
             } else {
                 log.submit(command, nowMillis, receiver);
             }

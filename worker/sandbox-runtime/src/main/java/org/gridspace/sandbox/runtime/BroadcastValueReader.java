@@ -10,8 +10,8 @@ import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.value.GeneratorCopies;
+import org.gridspace.travel.value.LargeValueFiles;
 import org.gridspace.travel.value.PerProcessValueCache;
-import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
     public @Nullable Object read(String input, GeneratorCopies generators) throws IOException {
         Path file = JobSpace.current().input(input);
         files.put(input, file);
-        try (InputStream in = ValueFiles.open(file)) {
+        try (InputStream in = LargeValueFiles.open(file)) {
             return generators.readShared(in, loader, ReadHooks.TRUSTING);
         } catch (ClassNotFoundException e) {
             throw new IOException(e);

@@ -28,9 +28,9 @@ import org.gridspace.travel.VariableUse;
 import org.gridspace.travel.value.AttachedState;
 import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.LargeValueFiles;
 import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.StoredPart;
-import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -253,7 +253,7 @@ final class ProgramStateRestorer {
     private Object[] body(TaskEnvelope parts) throws IOException, ClassNotFoundException {
         if (parts.isBodyInBlob()) {
             try (InputStream in =
-                    ValueFiles.open(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
+                    LargeValueFiles.open(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
                 return (Object[]) read(in);
             }
         }

@@ -70,7 +70,7 @@ final class DocumentService implements AutoCloseable {
         private final List<EntryConsumer> consumers = new ArrayList<>();
 
         Program(String name) throws Exception {
-            client.onlooker().introduceAs(name);
+            client.queries().introduceAs(name);
         }
 
         <T> Program consume(Query<T> query, EntryHandler<T> handler) {

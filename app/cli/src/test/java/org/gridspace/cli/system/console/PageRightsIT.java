@@ -74,7 +74,7 @@ class PageRightsIT {
 
     /** Returns the changes on the first page, the queue's page and the entry's panel, which stays open. */
     private List<String> offered(String guest, String ofConsole) throws Exception {
-        admin.onlooker()
+        admin.queries()
                 .access("role admin everything *\nada " + guest + " *\ndesk " + ofConsole + " *\n")
                 .get();
         browser.open(console.toString());

@@ -301,7 +301,7 @@ class ConsumerTrustIT {
         startTrustedWorker();
         try (GridExecutor pool = grid.executor("limited");
                 SpaceClient admin = SpaceClient.connect(space.standard().address(), secured.admin())) {
-            admin.onlooker()
+            admin.queries()
                     .access(AccessRules.DEFAULT.text() + "jos-laptop entries=1000 main")
                     .get();
             List<Work> backlog = IntStream.range(0, 2_000)

@@ -79,11 +79,11 @@ class HistoryFailoverIT {
         SpaceHost leader = host("shop", 3);
         await().atMost(LONG).until(() -> run("replicas").matches("(?s)(.*follows){2}.*"));
         var checkout = new RemoteSpace(leader.address(), null, Identity.ANONYMOUS);
-        checkout.client().onlooker().introduceAs("checkout");
+        checkout.client().queries().introduceAs("checkout");
         checkout.typed().write(new Order("A-1"), TypedSpace.FOREVER);
         checkout.client().close();
         remote = new RemoteSpace(leader.address(), null, Identity.ANONYMOUS);
-        remote.client().onlooker().introduceAs("shipping");
+        remote.client().queries().introduceAs("shipping");
         TypedSpace space = remote.typed();
         try (TypedTransaction transaction = space.begin(LONG)) {
             assertThat(transaction.space().read(ORDERS, LONG)).isPresent();

@@ -113,7 +113,7 @@ public final class EachRight {
         try (SpaceClient client = SpaceClient.connect(address())) {
             client.write(new Word(), 600_000).get();
             client.write(new Word(), 600_000).get();
-            entry = client.onlooker()
+            entry = client.queries()
                     .look(new Question.Figures(), org.gridspace.insight.Answer.Figures.class)
                     .get()
                     .lastEntry();

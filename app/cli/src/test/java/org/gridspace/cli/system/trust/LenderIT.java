@@ -27,8 +27,8 @@ import org.gridspace.cli.Ran;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.client.piece.Pieces;
+import org.gridspace.client.chunk.BlobClient;
+import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.Grid;
@@ -281,14 +281,15 @@ class LenderIT {
 
     @Test
     void largeResult_ofALender_isDeletedOnceItHasBeenRead() throws Exception {
-        var stored = Pieces.referenceOnly();
+        var stored = BlobClient.referenceOnly();
         stored.write(new byte[WireLimits.CHUNK_BYTES]);
         BlobReference zeros = stored.finish();
         try (GridExecutor pool =
                 ada.executor("frames", JobOptions.builder().anyWorker().build())) {
             assertThat(pool.submit(Tasks.large()).get(5, MINUTES)).hasSize(9 << 20);
 
-            await().until(() -> !((RemoteSpace) ada.space()).client().pieces().renew(zeros));
+            await().until(() ->
+                    !((RemoteSpace) ada.space()).client().blobClient().renew(zeros));
         }
     }
 
@@ -371,7 +372,7 @@ class LenderIT {
     }
 
     private static long lastEntry(SpaceClient client) throws Exception {
-        return client.onlooker()
+        return client.queries()
                 .look(new Question.Figures(), Answer.Figures.class)
                 .get()
                 .lastEntry();

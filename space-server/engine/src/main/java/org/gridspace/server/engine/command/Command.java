@@ -13,8 +13,8 @@ public sealed interface Command permits ServiceCommand, IdempotentCommand, Comma
     long session();
 
     /**
-     * A client's request, together with its session. The {@link Outcome} has the same name as the request's reply. A
-     * request that has to wait first yields {@link Outcome.Blocked}.
+     * A client's request, together with its session. The {@link CommandOutcome} has the same name as the request's reply. A
+     * request that has to wait first yields {@link CommandOutcome.Blocked}.
      */
     record OfSession(long session, Operation request) implements Command {
         /** Returns the identity of the request. */

@@ -35,7 +35,7 @@ public interface Completions {
     record Adoption(long registration, String peer, byte[] listener, byte[] handback) {}
 
     /** Delivers the outcome of a blocked request. Called once per request. */
-    void completed(Command.Origin request, Outcome outcome);
+    void completed(Command.Origin request, CommandOutcome outcome);
 
     /** Delivers an event for which a session has registered. */
     default void onEvent(Event event) {}

@@ -113,7 +113,7 @@ public sealed interface IdempotentCommand extends Command {
         }
     }
 
-    /** Acknowledges all events up to the given number. The outcome is {@link Outcome.Done}. */
+    /** Acknowledges all events up to the given number. The outcome is {@link CommandOutcome.Done}. */
     record AcknowledgeEvents(long session, long upTo) implements IdempotentCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -121,7 +121,7 @@ public sealed interface IdempotentCommand extends Command {
         }
     }
 
-    /** Defines an entry type. The outcome is {@link Outcome.TypeDefined}; the same type always gets the same ID. */
+    /** Defines an entry type. The outcome is {@link CommandOutcome.TypeDefined}; the same type always gets the same ID. */
     record DefineType(long session, EntryType type) implements IdempotentCommand {
         /** Creates a command issued by the service itself. */
         public DefineType(EntryType type) {
@@ -134,7 +134,7 @@ public sealed interface IdempotentCommand extends Command {
         }
     }
 
-    /** Looks up the type with the given ID. The outcome is {@link Outcome.TypeIs}. Read-only. */
+    /** Looks up the type with the given ID. The outcome is {@link CommandOutcome.TypeIs}. Read-only. */
     record DescribeType(long session, int typeId) implements IdempotentCommand {
         /** Creates a command issued by the service itself. */
         public DescribeType(int typeId) {
@@ -147,7 +147,7 @@ public sealed interface IdempotentCommand extends Command {
         }
     }
 
-    /** Counts the visible entries of each type. The outcome is {@link Outcome.Census}. Read-only. */
+    /** Counts the visible entries of each type. The outcome is {@link CommandOutcome.Census}. Read-only. */
     record TakeCensus(long session) implements IdempotentCommand {
         /** Creates a command issued by the service itself. */
         public TakeCensus() {

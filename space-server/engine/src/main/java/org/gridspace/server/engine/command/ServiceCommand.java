@@ -1,7 +1,7 @@
 package org.gridspace.server.engine.command;
 
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /** A command that the space service issues itself, outside any client session. */
@@ -67,7 +67,7 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Opens a session and attaches to it, or only attaches if the session already exists. The outcome is
-     * {@link Outcome.SessionOpened}.
+     * {@link CommandOutcome.SessionOpened}.
      */
     record OpenSession(SessionId id, long leaseMillis) implements ServiceCommand {
         @Override
@@ -78,7 +78,7 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Replaces the text of the access rules, which the engine stores but does not interpret. Requires feature level 3.
-     * The outcome is {@link Outcome.Done}.
+     * The outcome is {@link CommandOutcome.Done}.
      */
     record SetAccess(String text) implements ServiceCommand {
         @Override
@@ -89,7 +89,7 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Tells the history of every replica the name of a session's client. Requires feature level 6. The outcome is
-     * {@link Outcome.Done}.
+     * {@link CommandOutcome.Done}.
      */
     record NameClient(long client, String name) implements ServiceCommand {
         @Override
@@ -99,7 +99,7 @@ public sealed interface ServiceCommand extends Command
     }
 
     /**
-     * Reattaches a client to its session. The outcome is {@link Outcome.SessionOpened}, or a refusal with
+     * Reattaches a client to its session. The outcome is {@link CommandOutcome.SessionOpened}, or a refusal with
      * {@link Refusal#SESSION_ENDED}.
      */
     record AttachSession(SessionId id, long eventsArrived) implements ServiceCommand {
@@ -125,7 +125,7 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Starts a new term: a leader has taken over, either from another leader or from itself after a pause. The outcome
-     * is {@link Outcome.Done}. The following happens before anything expires at this command's time:
+     * is {@link CommandOutcome.Done}. The following happens before anything expires at this command's time:
      *
      * <ul>
      *   <li>All sessions are detached.
@@ -146,7 +146,7 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Raises the space's feature level once all replicas support the new level. The level never decreases: a lower
-     * level has no effect. The outcome is {@link Outcome.Done}.
+     * level has no effect. The outcome is {@link CommandOutcome.Done}.
      *
      * @param level a level that this release supports
      */
@@ -168,7 +168,7 @@ public sealed interface ServiceCommand extends Command
     /**
      * Stores how space time relates to real time. Requires feature level 8. A pause brings all due times forward, and a
      * step of the wall clock those that were given as a time of day. Leases do not change. The outcome is
-     * {@link Outcome.Done}.
+     * {@link CommandOutcome.Done}.
      */
     record SetClock(ClockState state) implements ServiceCommand {
         @Override
@@ -179,7 +179,7 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Removes entries whose large values no replica can read, also from receipts and events, and ends their claims. Requires
-     * feature level 8. The outcome is {@link Outcome.Done}.
+     * feature level 8. The outcome is {@link CommandOutcome.Done}.
      */
     record RemoveLost(long[] entryIds) implements ServiceCommand {
         @Override
@@ -190,16 +190,16 @@ public sealed interface ServiceCommand extends Command
 
     /**
      * Lets each replica extend its index for the claims with these groups by one step, which changes no outcome. Requires
-     * feature level 9. The outcome is {@link Outcome.Done}.
+     * feature level 9. The outcome is {@link CommandOutcome.Done}.
      */
-    record ExtendIndex(Template template, int groupField, int groupLimit) implements ServiceCommand {
+    record ExtendIndex(EncodedTemplate template, int groupField, int groupLimit) implements ServiceCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.extendIndex(this);
         }
     }
 
-    /** Advances time, so that due leases, timeouts and transactions expire. The outcome is {@link Outcome.Done}. */
+    /** Advances time, so that due leases, timeouts and transactions expire. The outcome is {@link CommandOutcome.Done}. */
     record Tick() implements ServiceCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {

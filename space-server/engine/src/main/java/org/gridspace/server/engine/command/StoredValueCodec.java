@@ -10,8 +10,8 @@ import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 
 /**
  * Encodes the values that occur in both logged commands and snapshots. The encoding is canonical: equal values have
@@ -139,9 +139,9 @@ public final class StoredValueCodec {
     }
 
     /** Reads templates. */
-    public static List<Template> templates(ByteSource source) throws MalformedBytesException {
+    public static List<EncodedTemplate> templates(ByteSource source) throws MalformedBytesException {
         int count = source.count(MIN_TEMPLATE_BYTES, "templates");
-        var templates = new ArrayList<Template>(count);
+        var templates = new ArrayList<EncodedTemplate>(count);
         for (int i = 0; i < count; i++) {
             templates.add(template(source));
         }
@@ -149,7 +149,7 @@ public final class StoredValueCodec {
     }
 
     /** Writes a template. */
-    public static void template(Template template, ByteSink sink) {
+    public static void template(EncodedTemplate template, ByteSink sink) {
         sink.number(template.typeId());
         fields(template.fields(), sink);
         sink.number(template.conditions().size());
@@ -161,12 +161,12 @@ public final class StoredValueCodec {
     }
 
     /** Reads a template. */
-    public static Template template(ByteSource source) throws MalformedBytesException {
+    public static EncodedTemplate template(ByteSource source) throws MalformedBytesException {
         int type = source.int32("type");
         byte[] fields = fields(source);
         int count = source.count(MIN_CONDITION_BYTES, "conditions");
         if (count == 0) {
-            return new Template(type, fields);
+            return new EncodedTemplate(type, fields);
         }
         var comparisons = Comparison.values();
         var conditions = new Condition[count];
@@ -174,7 +174,7 @@ public final class StoredValueCodec {
             int field = source.int32("field");
             conditions[i] = new Condition(field, source.constant(comparisons), fields(source));
         }
-        return new Template(type, fields, List.of(conditions));
+        return new EncodedTemplate(type, fields, List.of(conditions));
     }
 
     /** Writes an entry type. */

@@ -74,7 +74,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
 
     /**
      * Reports the name of the manager of a transaction that the space is about to join. The outcome is
-     * {@link Outcome.Done}.
+     * {@link CommandOutcome.Done}.
      */
     record ManagerIs(long transaction, String name) implements TwoPhaseCommitCommand {
         @Override
@@ -83,7 +83,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** Reports that the space cannot join the transaction. The outcome is {@link Outcome.Done}. */
+    /** Reports that the space cannot join the transaction. The outcome is {@link CommandOutcome.Done}. */
     record EnlistFailed(long transaction, Refusal reason, String detail) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -91,7 +91,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** Reports that the space has joined the transaction. The outcome is {@link Outcome.Done}. */
+    /** Reports that the space has joined the transaction. The outcome is {@link CommandOutcome.Done}. */
     record Joined(long transaction) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -99,7 +99,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** Reports the result of polling an external transaction's manager. The outcome is {@link Outcome.Done}. */
+    /** Reports the result of polling an external transaction's manager. The outcome is {@link CommandOutcome.Done}. */
     record Answered(long transaction, ManagerReply reply) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -109,7 +109,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
 
     /**
      * An external manager's request to prepare its transaction, and to commit it immediately if {@code commit} is true.
-     * The outcome is {@link Outcome.Promised}, or a refusal with {@link Refusal#UNKNOWN_TRANSACTION}.
+     * The outcome is {@link CommandOutcome.Promised}, or a refusal with {@link Refusal#UNKNOWN_TRANSACTION}.
      */
     record PrepareForeign(String manager, long id, boolean commit) implements TwoPhaseCommitCommand {
         @Override
@@ -118,7 +118,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** An external manager's decision to commit or abort its transaction. The outcome is {@link Outcome.Done}. */
+    /** An external manager's decision to commit or abort its transaction. The outcome is {@link CommandOutcome.Done}. */
     record EndForeign(String manager, long id, boolean commit) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -126,7 +126,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** Reports the name of a participant in a shared transaction. The outcome is {@link Outcome.Done}. */
+    /** Reports the name of a participant in a shared transaction. The outcome is {@link CommandOutcome.Done}. */
     record MemberIs(long transaction, int member, String name) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -134,7 +134,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** Reports that a participant was rejected. The outcome is {@link Outcome.Done}. */
+    /** Reports that a participant was rejected. The outcome is {@link CommandOutcome.Done}. */
     record MemberRefused(long transaction, int member, String detail) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -142,7 +142,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
         }
     }
 
-    /** Reports a participant's vote. The outcome is {@link Outcome.Done}. */
+    /** Reports a participant's vote. The outcome is {@link CommandOutcome.Done}. */
     record Voted(long transaction, int member, Vote vote) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -152,7 +152,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
 
     /**
      * Reports that a participant has received the decision, or can never receive it. The outcome is
-     * {@link Outcome.Done}.
+     * {@link CommandOutcome.Done}.
      */
     record Told(long transaction, int member) implements TwoPhaseCommitCommand {
         @Override

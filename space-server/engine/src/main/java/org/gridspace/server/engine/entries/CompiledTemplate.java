@@ -8,7 +8,7 @@ import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Condition;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ public record CompiledTemplate(
     private static final int MASKED_FIELDS = Long.SIZE;
 
     /** Compiles a well-formed template. */
-    public static CompiledTemplate of(TypeNode type, Template template, FieldHash hash) {
+    public static CompiledTemplate of(TypeNode type, EncodedTemplate template, FieldHash hash) {
         byte[] fields = template.fields();
         long mask = 0;
         int at = 0;
@@ -172,7 +172,7 @@ public record CompiledTemplate(
             int width = field < 0 || isByValue() ? 0 : to.resizedWidth(field);
             demanded.add(new Condition(field, condition.comparison(), condition.value()).forWidth(width));
         }
-        return of(version.type(), new Template(idOf(version.type()), translated, demanded), keyed);
+        return of(version.type(), new EncodedTemplate(idOf(version.type()), translated, demanded), keyed);
     }
 
     private static int countValues(byte[] fields) {
@@ -184,9 +184,9 @@ public record CompiledTemplate(
     }
 
     /** Returns the original template. */
-    public Template template() {
+    public EncodedTemplate template() {
         int flags = (anyVersion ? EntryType.ANY_VERSION : 0) + (anyWidth ? EntryType.ANY_WIDTH : 0);
-        return new Template(flags + idOf(type), fields, conditions.inTemplateOrder());
+        return new EncodedTemplate(flags + idOf(type), fields, conditions.inTemplateOrder());
     }
 
     private int idOf(TypeNode version) {
@@ -320,7 +320,7 @@ public record CompiledTemplate(
                         myNext);
     }
 
-    private static boolean hasConstants(Template template) {
+    private static boolean hasConstants(EncodedTemplate template) {
         byte[] fields = template.fields();
         for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {
             if (fields[at] != 0

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.server.engine.command.ValueLoad;
 import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +136,7 @@ public final class LargeValues {
         return table.isHead(id) ? values.read(id) : table.fields(id);
     }
 
-    /** Returns the packed fields of an entry for a list or a history, with the first byte of {@link Cell#LARGE} for each value on disk. */
+    /** Returns the packed fields of an entry for a list or a history, with the first byte of {@link FieldPreview#LARGE} for each value on disk. */
     public byte[] shownFields(long id) {
         byte[] fields = table.fields(id);
         if (!table.isHead(id)) {
@@ -145,7 +145,7 @@ public final class LargeValues {
         byte[] @Nullable [] shown = PackedFields.unpack(fields, store.typeOf(id).fieldCount());
         for (int i = 0; i < shown.length; i++) {
             byte[] value = shown[i];
-            shown[i] = value != null && value.length == 0 ? Cell.LARGE.shown() : value;
+            shown[i] = value != null && value.length == 0 ? FieldPreview.LARGE.shown() : value;
         }
         return PackedFields.pack(shown);
     }
@@ -160,7 +160,7 @@ public final class LargeValues {
     }
 
     /** Makes the fields resident whose large values a valid template compares. No cursor may be in use. */
-    public void use(TypeNode type, Template template) {
+    public void use(TypeNode type, EncodedTemplate template) {
         if (values != ValueStore.NONE
                 && (!template.conditions().isEmpty() || mayHaveLarge(template.fields()) || isByValue(template))) {
             BitSet compared = comparedBy(template);
@@ -170,7 +170,7 @@ public final class LargeValues {
         }
     }
 
-    private static boolean isByValue(Template template) {
+    private static boolean isByValue(EncodedTemplate template) {
         return (template.typeId() & EntryType.BY_VALUE) != 0;
     }
 
@@ -209,7 +209,7 @@ public final class LargeValues {
     }
 
     /** Returns the indexes of the fields whose large values a valid template compares. */
-    public BitSet comparedBy(Template template) {
+    public BitSet comparedBy(EncodedTemplate template) {
         var fields = new BitSet();
         for (Condition condition : template.conditions()) {
             if (condition.comparison() != Comparison.NOT_EQUAL

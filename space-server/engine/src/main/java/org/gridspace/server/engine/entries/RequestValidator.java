@@ -7,15 +7,15 @@ import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,7 @@ public final class RequestValidator {
     }
 
     /** Returns the type of a template, or null if it is not defined. */
-    private @Nullable TypeNode typeOf(Template template) {
+    private @Nullable TypeNode typeOf(EncodedTemplate template) {
         if ((template.typeId() & EntryType.ANY_WIDTH) != 0 && level.getAsInt() < WholeNumbers.COMPARED_BY_VALUE_SINCE
                 || (template.typeId() & EntryType.BY_VALUE) != 0 && level.getAsInt() < EntryType.BY_VALUE_SINCE) {
             return null;
@@ -56,7 +56,7 @@ public final class RequestValidator {
     }
 
     /** Returns the reason why the entry cannot be written, or null if it is valid. */
-    public Outcome.@Nullable Refused refusalOf(NewEntry entry) {
+    public CommandOutcome.@Nullable Refused refusalOf(NewEntry entry) {
         TypeNode type = types.node(entry.typeId());
         if (type == null || type.parent() == null) {
             return unknownType();
@@ -68,12 +68,12 @@ public final class RequestValidator {
     }
 
     /** Returns the reason why the entries cannot be written as one batch, or null if they are valid. */
-    public Outcome.@Nullable Refused refusalOfAll(List<NewEntry> entries) {
+    public CommandOutcome.@Nullable Refused refusalOfAll(List<NewEntry> entries) {
         if (entries.size() > limits.batchEntries()) {
-            return Outcome.Refused.TOO_MANY_ENTRIES;
+            return CommandOutcome.Refused.TOO_MANY_ENTRIES;
         }
         for (NewEntry entry : entries) {
-            Outcome.Refused refusal = refusalOf(entry);
+            CommandOutcome.Refused refusal = refusalOf(entry);
             if (refusal != null) {
                 return refusal;
             }
@@ -82,7 +82,7 @@ public final class RequestValidator {
     }
 
     /** Returns the reason why the template cannot be used, or null if it is valid. */
-    public Outcome.@Nullable Refused refusalOf(Template template) {
+    public CommandOutcome.@Nullable Refused refusalOf(EncodedTemplate template) {
         TypeNode type = typeOf(template);
         if (type == null) {
             return unknownType();
@@ -110,14 +110,14 @@ public final class RequestValidator {
     }
 
     /** Returns the reason why the templates cannot be used in one request, or null if they are valid. */
-    public Outcome.@Nullable Refused refusalOfTemplates(List<Template> templates) {
+    public CommandOutcome.@Nullable Refused refusalOfTemplates(List<EncodedTemplate> templates) {
         if (templates.isEmpty() || templates.size() > RequestLimits.TEMPLATES) {
             return refused(
                     Refusal.BAD_REQUEST,
                     "the request must have between 1 and " + RequestLimits.TEMPLATES + " templates");
         }
-        for (Template template : templates) {
-            Outcome.Refused refusal = refusalOf(template);
+        for (EncodedTemplate template : templates) {
+            CommandOutcome.Refused refusal = refusalOf(template);
             if (refusal != null) {
                 return refusal;
             }
@@ -125,15 +125,15 @@ public final class RequestValidator {
         return refusalOfScans(templates);
     }
 
-    /** Like {@link #refusalOf(Template)}, for a new request, which must also be able to compare the stored entries. */
-    public Outcome.@Nullable Refused refusalOfSearch(Template template, StoredVersions.Search search) {
-        Outcome.Refused invalid = refusalOf(template);
+    /** Like {@link #refusalOf(EncodedTemplate)}, for a new request, which must also be able to compare the stored entries. */
+    public CommandOutcome.@Nullable Refused refusalOfSearch(EncodedTemplate template, StoredVersions.Search search) {
+        CommandOutcome.Refused invalid = refusalOf(template);
         return invalid != null ? invalid : StoredVersions.refusalOf(store, definedType(template), template, search);
     }
 
     /** Like {@link #refusalOfTemplates}, for a new request, which must also be able to compare the stored entries. */
-    public Outcome.@Nullable Refused refusalOfSearch(List<Template> templates) {
-        Outcome.Refused refusal = refusalOfTemplates(templates);
+    public CommandOutcome.@Nullable Refused refusalOfSearch(List<EncodedTemplate> templates) {
+        CommandOutcome.Refused refusal = refusalOfTemplates(templates);
         for (int i = 0; refusal == null && i < templates.size(); i++) {
             refusal = StoredVersions.refusalOf(
                     store, definedType(templates.get(i)), templates.get(i), StoredVersions.Search.LIVING);
@@ -142,7 +142,7 @@ public final class RequestValidator {
     }
 
     /** Returns a refusal if one request could need too many scans for the given valid templates, and otherwise null. */
-    public Outcome.@Nullable Refused refusalOfScans(List<Template> templates) {
+    public CommandOutcome.@Nullable Refused refusalOfScans(List<EncodedTemplate> templates) {
         return templates.size() > MAX_SCANS && needsTooManyScans(templates)
                 ? refused(
                         Refusal.BAD_REQUEST,
@@ -151,10 +151,10 @@ public final class RequestValidator {
                 : null;
     }
 
-    private boolean needsTooManyScans(List<Template> templates) {
+    private boolean needsTooManyScans(List<EncodedTemplate> templates) {
         var shapes = new HashSet<Shape>();
         int conditional = 0;
-        for (Template template : templates) {
+        for (EncodedTemplate template : templates) {
             if (template.conditions().isEmpty()) {
                 shapes.add(new Shape(
                         template.typeId(),
@@ -168,16 +168,16 @@ public final class RequestValidator {
     }
 
     /** Compiles a template that has passed validation, and loads the large values that it compares. */
-    CompiledTemplate pattern(Template template) {
+    CompiledTemplate pattern(EncodedTemplate template) {
         TypeNode type = definedType(template);
         store.largeValues().use(type, template);
         return CompiledTemplate.of(type, template, store.hash());
     }
 
     /** Like {@link #pattern}, but excludes the job entries, which a template of a common supertype would otherwise match. */
-    public CompiledTemplate patternWithoutJobs(Template template) {
-        return pattern(
-                new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions()));
+    public CompiledTemplate patternWithoutJobs(EncodedTemplate template) {
+        return pattern(new EncodedTemplate(
+                template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions()));
     }
 
     /** Compiles the template of a step as that of its claims. Returns null if the step is invalid. */
@@ -190,7 +190,7 @@ public final class RequestValidator {
         return isValid ? patternWithoutJobs(step.template()) : null;
     }
 
-    private TypeNode definedType(Template template) {
+    private TypeNode definedType(EncodedTemplate template) {
         TypeNode type = typeOf(template);
         if (type == null) {
             throw new IllegalStateException(
@@ -200,7 +200,7 @@ public final class RequestValidator {
     }
 
     /** Compiles templates that have passed validation. */
-    public List<CompiledTemplate> patterns(List<Template> templates) {
+    public List<CompiledTemplate> patterns(List<EncodedTemplate> templates) {
         var patterns = new ArrayList<CompiledTemplate>(templates.size());
         for (int i = 0; i < templates.size(); i++) {
             patterns.add(pattern(templates.get(i)));
@@ -217,32 +217,32 @@ public final class RequestValidator {
         }
     }
 
-    public static Outcome.Refused malformed() {
+    public static CommandOutcome.Refused malformed() {
         return refused(
                 Refusal.BAD_REQUEST, "the fields of the entry or template are too large or do not match its type");
     }
 
-    public static Outcome.Refused badLease() {
-        return Outcome.Refused.LEASE_NOT_POSITIVE;
+    public static CommandOutcome.Refused badLease() {
+        return CommandOutcome.Refused.LEASE_NOT_POSITIVE;
     }
 
-    public static Outcome.Refused unknownLease() {
+    public static CommandOutcome.Refused unknownLease() {
         return refused(
                 Refusal.UNKNOWN_LEASE,
                 "the lease has expired, was cancelled or does not exist; renew a lease before it expires, or request a longer one");
     }
 
-    public static Outcome.Refused unknownType() {
+    public static CommandOutcome.Refused unknownType() {
         return refused(Refusal.UNKNOWN_TYPE, "the entry type is not defined in the space");
     }
 
-    public static Outcome.Refused unknownTransaction(long id) {
+    public static CommandOutcome.Refused unknownTransaction(long id) {
         return refused(
                 Refusal.UNKNOWN_TRANSACTION,
                 "transaction " + id + " does not exist, has ended or belongs to another session; begin a new one");
     }
 
-    public static Outcome.Refused refused(Refusal reason, String detail) {
-        return new Outcome.Refused(reason, detail);
+    public static CommandOutcome.Refused refused(Refusal reason, String detail) {
+        return new CommandOutcome.Refused(reason, detail);
     }
 }

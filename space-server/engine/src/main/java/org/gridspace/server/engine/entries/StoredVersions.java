@@ -6,10 +6,10 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,8 @@ public final class StoredVersions {
         ALL
     }
 
-    static Outcome.@Nullable Refused refusalOf(EntryStore store, TypeNode type, Template template, Search search) {
+    static CommandOutcome.@Nullable Refused refusalOf(
+            EntryStore store, TypeNode type, EncodedTemplate template, Search search) {
         if ((template.typeId() & EntryType.BY_VALUE) == 0
                 || type.otherVersions().isEmpty()) {
             return null;
@@ -50,7 +51,8 @@ public final class StoredVersions {
                         ? null
                         : obstacle(version, field, values[field], template);
                 if (why != null) {
-                    return new Outcome.Refused( // only a consumer may wait for those entries to go, which can take days
+                    return new CommandOutcome
+                            .Refused( // only a consumer may wait for those entries to go, which can take days
                             search == Search.CLAIM ? Refusal.LIMIT : Refusal.BAD_REQUEST,
                             "cannot compare the field " + shortened(type.fieldName(field))
                                     + " while the space holds entries of another version of "
@@ -64,7 +66,7 @@ public final class StoredVersions {
 
     /** Returns why a field that the other version lacks or cannot compare makes the result wrong, or null if it does not. */
     private static @Nullable String obstacle(
-            ClassVersions.OtherVersion version, int field, byte @Nullable [] value, Template template) {
+            ClassVersions.OtherVersion version, int field, byte @Nullable [] value, EncodedTemplate template) {
         List<Condition> conditions = template.conditions().stream()
                 .filter(each -> each.field() == field)
                 .toList();

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,7 +183,7 @@ public final class TurnTable {
 
     /** Keeps the turns of a set's next entries. Returns the ID up to which it has come, or {@link Long#MAX_VALUE} at the end. */
     private long keepUsed(FieldTurns turns, TypeNode version, IndexedEntrySet set) {
-        var any = new Template(version.id(), PackedFields.pack(new byte[version.fieldCount()][]));
+        var any = new EncodedTemplate(version.id(), PackedFields.pack(new byte[version.fieldCount()][]));
         MatchCursor each =
                 store.search(set, CompiledTemplate.of(version, any, store.hash()), true, turns.sweptUpTo, false, null);
         int[] indexes = turns.indexesIn(version);

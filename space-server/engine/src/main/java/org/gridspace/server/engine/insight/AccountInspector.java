@@ -45,7 +45,7 @@ final class AccountInspector {
     private final EntryStore store;
     private final InspectionMetadata metadata;
     private final QueueSamples samples;
-    private final FailureCauses causes;
+    private final ReasonGroups causes;
     private final long nowMillis;
     private final List<Query> queries;
     private final List<Query> evicted;
@@ -56,7 +56,7 @@ final class AccountInspector {
         this.store = state.store();
         this.metadata = metadata;
         this.samples = samples;
-        this.causes = new FailureCauses(store);
+        this.causes = new ReasonGroups(store);
         this.nowMillis = metadata.nowMillis();
         this.throttles = FlowInspector.throttles(store);
         state.matcher().noteBlockedTakers(nowMillis);

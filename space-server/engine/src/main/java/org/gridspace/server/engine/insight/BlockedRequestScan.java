@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Row;
 import org.gridspace.server.engine.command.InspectionTask;
 import org.gridspace.server.engine.entries.AddedEntryFeed;
@@ -203,7 +203,7 @@ final class BlockedRequestScan implements InspectionTask {
         return occurrences;
     }
 
-    private @Nullable Cell valueOf(long id, int demand) {
+    private @Nullable FieldPreview valueOf(long id, int demand) {
         if (!store.table().contains(id)) {
             return null;
         }

@@ -11,7 +11,7 @@ import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TakerTable.Query;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeStatistics;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.SpaceState;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ final class ClassConsumers {
     }
 
     private long leftMillis(Query query) {
-        Session session = state.sessions().get(query.session());
+        SessionState session = state.sessions().get(query.session());
         if (session != null && session.isAttached()) {
             boolean isRecent = metadata.nowMillis() - query.lastMillis() < QueueInspector.CONSUMER_MILLIS;
             return isRecent || holdsMatch(session, query) ? 0 : Math.max(1, query.lastMillis());
@@ -74,7 +74,7 @@ final class ClassConsumers {
         return Math.max(Math.max(1, query.lastMillis()), Math.max(lost, mayReconnectSince));
     }
 
-    private boolean holdsMatch(Session session, Query query) {
+    private boolean holdsMatch(SessionState session, Query query) {
         return session.transactions().values().stream()
                 .limit(MAX_TRANSACTIONS)
                 .flatMap(transaction -> transaction.taken().stream().limit(1))
@@ -119,7 +119,7 @@ final class ClassConsumers {
         return all.isEmpty();
     }
 
-    boolean includes(Session session) {
+    boolean includes(SessionState session) {
         return all.stream().anyMatch(each -> each.query.session() == session.number());
     }
 

@@ -19,13 +19,13 @@ import org.gridspace.insight.AccountFigures.Keys;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.Reason;
 import org.gridspace.insight.AccountFigures.State;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Trend;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.insight.StateFinder.Status;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 
 /** Adds up the states, reasons and keys of the entries in a weighted sample of one class. */
@@ -103,7 +103,7 @@ final class ClassTally {
         if (!isBacklog && metadata.nowMillis() - metadata.entryWritten(id) < Trend.WINDOW_MILLIS) {
             youngOthers += weight;
         }
-        Cell key = status.state() == State.DATA ? Cell.NULL : keyOf(id);
+        FieldPreview key = status.state() == State.DATA ? FieldPreview.NULL : keyOf(id);
         byte[] shown = key.shown();
         if (shown != null) {
             ByteBuffer bytes = ByteBuffer.wrap(shown);
@@ -115,12 +115,12 @@ final class ClassTally {
         }
     }
 
-    /** Returns {@link Cell#NULL} for a key that is too long to show, or is on disk. */
-    private Cell keyOf(long id) {
+    /** Returns {@link FieldPreview#NULL} for a key that is too long to show, or is on disk. */
+    private FieldPreview keyOf(long id) {
         byte[] key = keyField.isEmpty() ? null : store.groups().keyOf(id, keyField);
         return key == null || key.length == 0 || key.length > EntryRowFactory.LIST_FIELD_BYTES
-                ? Cell.NULL
-                : Cell.of(key.length, key);
+                ? FieldPreview.NULL
+                : FieldPreview.of(key.length, key);
     }
 
     boolean isExact() {
@@ -139,8 +139,8 @@ final class ClassTally {
 
     List<Part> parts() {
         var parts = new ArrayList<Part>();
-        own.forEach((state, sum) -> parts.add(
-                new Part(state, false, sum.count, sum.first.millis(), sum.firstId, Cell.NULL, consumerOf(sum))));
+        own.forEach((state, sum) -> parts.add(new Part(
+                state, false, sum.count, sum.first.millis(), sum.firstId, FieldPreview.NULL, consumerOf(sum))));
         behind.forEach((state, sum) -> {
             long head = Collections.max(
                             sum.weights.long2LongEntrySet(), Comparator.comparingLong(Long2LongMap.Entry::getLongValue))
@@ -154,7 +154,7 @@ final class ClassTally {
     private AccountFigures.Consumer consumerOf(Sum sum) {
         Transaction holder = states.holderOf(sum.firstId);
         if (holder != null) {
-            Session session = holder.session();
+            SessionState session = holder.session();
             return AccountFigures.Consumer.named(
                     metadata.nameOf(session == null ? metadata.lastSessionOf(holder.id()) : session.number()));
         }
@@ -201,7 +201,9 @@ final class ClassTally {
                         .sorted(Map.Entry.<ByteBuffer, Long>comparingByValue().reversed())
                         .limit(MAX_KEYS)
                         .map(each -> new Key(
-                                Cell.of(each.getKey().capacity(), each.getKey().array()), each.getValue()))
+                                FieldPreview.of(
+                                        each.getKey().capacity(), each.getKey().array()),
+                                each.getValue()))
                         .toList());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 import org.gridspace.server.engine.command.InspectionMetadata;
@@ -15,7 +15,7 @@ import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryLockOwner;
 import org.gridspace.server.engine.entries.EntryStore;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.session.UnconfirmedTakes;
@@ -85,9 +85,9 @@ final class EntryRowFactory {
     }
 
     private Row of(long id, byte[] fields, int maxBytes, DiagnosedRequest requester) {
-        List<Cell> cells = new ArrayList<>();
+        List<FieldPreview> cells = new ArrayList<>();
         for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {
-            cells.add(hides(id, cells.size()) ? Cell.HIDDEN : cell(fields, at, maxBytes));
+            cells.add(hides(id, cells.size()) ? FieldPreview.HIDDEN : cell(fields, at, maxBytes));
         }
         return new Row(
                 id,
@@ -99,19 +99,21 @@ final class EntryRowFactory {
     }
 
     /** Returns the first bytes of the field that starts at offset {@code at}. */
-    static Cell cell(byte[] fields, int at, int maxBytes) {
+    static FieldPreview cell(byte[] fields, int at, int maxBytes) {
         int start = PackedFields.valueStart(fields, at);
-        return start < 0 ? Cell.NULL : cell(Arrays.copyOfRange(fields, start, PackedFields.next(fields, at)), maxBytes);
+        return start < 0
+                ? FieldPreview.NULL
+                : cell(Arrays.copyOfRange(fields, start, PackedFields.next(fields, at)), maxBytes);
     }
 
     /** Returns the first bytes of a value. */
-    static Cell cell(byte[] value, int maxBytes) {
-        return Cell.of(value.length, value.length <= maxBytes ? value : Arrays.copyOf(value, maxBytes));
+    static FieldPreview cell(byte[] value, int maxBytes) {
+        return FieldPreview.of(value.length, value.length <= maxBytes ? value : Arrays.copyOf(value, maxBytes));
     }
 
     /** Returns when a transaction ends unless a lease is renewed. A claim has only the lease of its session. */
     static long endMillis(Transaction transaction) {
-        Session session = transaction.session();
+        SessionState session = transaction.session();
         return transaction.claim() == null || session == null
                 ? transaction.expiresAtMillis()
                 : Math.min(transaction.expiresAtMillis(), session.expiresAtMillis());
@@ -143,10 +145,10 @@ final class EntryRowFactory {
 
     private Row.Hold by(Row.Keeping keeping, @Nullable EntryLockOwner holder) {
         if (holder instanceof UnconfirmedTakes unconfirmed) {
-            Session session = unconfirmed.session();
+            SessionState session = unconfirmed.session();
             return new Row.Hold(Row.Keeping.UNCONFIRMED, 0, session.number(), session.expiresAtMillis());
         } else if (holder instanceof Transaction transaction) {
-            Session session = transaction.session();
+            SessionState session = transaction.session();
             long client = session == null ? metadata.lastSessionOf(transaction.id()) : session.number();
             return new Row.Hold(keeping, transaction.id(), client, endMillis(transaction));
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +42,10 @@ final class FieldValueStatistics {
             }
         }
 
-        Answer.ValueCount shown(LongFunction<@Nullable Cell> valueOf) {
-            Cell example = Cell.NULL;
+        Answer.ValueCount shown(LongFunction<@Nullable FieldPreview> valueOf) {
+            FieldPreview example = FieldPreview.NULL;
             for (int i = 0; i < examples.size() && example.shown() == null; i++) {
-                Cell candidate = valueOf.apply(examples.getLong(i));
+                FieldPreview candidate = valueOf.apply(examples.getLong(i));
                 example = candidate == null ? example : candidate;
             }
             return new Answer.ValueCount(example, count, false);
@@ -89,7 +89,7 @@ final class FieldValueStatistics {
      *
      * @param valueOf returns an entry's value in the field, or null if the entry has been removed
      */
-    Answer.Occurrence occurrence(LongFunction<@Nullable Cell> valueOf) {
+    Answer.Occurrence occurrence(LongFunction<@Nullable FieldPreview> valueOf) {
         List<Answer.ValueCount> shown = kinds.values().stream()
                 .sorted(Comparator.comparingLong((Kind kind) -> kind.count).reversed())
                 .limit(SHOWN_KINDS)

@@ -35,14 +35,14 @@ final class FlowInspector {
     private final EntryStore store;
     private final InspectionMetadata metadata;
     private final QueueInspector queues;
-    private final FailureCauses causes;
+    private final ReasonGroups causes;
 
     FlowInspector(SpaceState state, InspectionMetadata metadata, QueueSamples samples) {
         this.state = state;
         this.samples = samples;
         this.store = state.store();
         this.metadata = metadata;
-        this.causes = new FailureCauses(store);
+        this.causes = new ReasonGroups(store);
         this.queues = new QueueInspector(state, metadata);
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Story;
@@ -133,7 +133,7 @@ final class HistoryScan implements InspectionTask {
         if (query.tests().isEmpty() || !question.showsRemoved()) {
             return query.tests().isEmpty();
         }
-        List<Cell> cells = cursor.cells(type.fieldCount());
+        List<FieldPreview> cells = cursor.cells(type.fieldCount());
         byte[] @Nullable [] values = new byte[cells.size()][];
         for (int i = 0; i < values.length; i++) {
             values[i] = cells.get(i).shown();
@@ -157,7 +157,7 @@ final class HistoryScan implements InspectionTask {
         for (var each : chosen.long2ObjectEntrySet()) {
             long id = each.getLongKey();
             boolean isGone = !store.table().contains(id);
-            List<Cell> cells =
+            List<FieldPreview> cells =
                     isGone ? List.of() : rows.of(id, HistoryRing.FIELD_BYTES).cells();
             stories.put(id, new StoryBuilder(id, each.getValue(), isGone, cells));
         }

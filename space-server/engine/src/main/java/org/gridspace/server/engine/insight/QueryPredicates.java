@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -152,7 +152,7 @@ final class QueryPredicates {
                                 test.field(),
                                 test.comparison(),
                                 type.isJobEntry() && test.field().equals("queue") // its name admits a worker
-                                        ? Cell.HIDDEN
+                                        ? FieldPreview.HIDDEN
                                         : EntryRowFactory.cell(test.value(), EntryRowFactory.LIST_FIELD_BYTES)))
                         .toList());
     }

@@ -20,7 +20,7 @@ import org.gridspace.server.engine.entries.ReturnedEntries;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeStatistics;
 import org.gridspace.server.engine.session.BlockedRequest;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.SpaceState;
 
 /**
@@ -148,7 +148,7 @@ final class QueueInspector {
         for (TypeNode node = type; node != null; node = node.parent()) {
             sessions.addAll(waiting.getOrDefault(node, LongSet.of()));
             for (Long2LongMap.Entry taker : node.statistics().takers().long2LongEntrySet()) {
-                Session session = state.sessions().get(taker.getLongKey());
+                SessionState session = state.sessions().get(taker.getLongKey());
                 boolean isRecent = nowMillis - taker.getLongValue() < CONSUMER_MILLIS;
                 if (session != null
                         && session.isAttached()

@@ -20,10 +20,10 @@ import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeStatistics;
 import org.gridspace.server.engine.session.BlockedLockRequest;
 import org.gridspace.server.engine.session.BlockedRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
 
@@ -201,7 +201,7 @@ public final class SpaceInspector {
     /** Returns a page of sessions, including ended sessions that last used a transaction that is still open. */
     private Answer clients(long after, InspectionMetadata metadata) {
         var page = new TreeMap<Long, Answer.Client>();
-        page(state.sessions().all(), Session::number, after)
+        page(state.sessions().all(), SessionState::number, after)
                 .forEach(session -> page.put(session.number(), describe(session, metadata)));
         for (Transaction transaction : state.transactions().all()) {
             long actor = transaction.session() == null ? metadata.lastSessionOf(transaction.id()) : 0;
@@ -226,7 +226,7 @@ public final class SpaceInspector {
                 0);
     }
 
-    private static Answer.Client describe(Session session, InspectionMetadata metadata) {
+    private static Answer.Client describe(SessionState session, InspectionMetadata metadata) {
         return new Answer.Client(
                 session.number(),
                 metadata.nameOf(session.number()),
@@ -239,7 +239,7 @@ public final class SpaceInspector {
     }
 
     private static Answer.Transaction describe(Transaction transaction, InspectionMetadata metadata) {
-        Session session = transaction.session();
+        SessionState session = transaction.session();
         List<Long> entries = Stream.of(transaction.taken(), transaction.read(), transaction.written())
                 .flatMap(Collection::stream)
                 .limit(MAX_ITEMS_SHOWN)
@@ -271,7 +271,7 @@ public final class SpaceInspector {
 
     private Answer heaps() {
         var all = new ArrayList<Answer.Heap>();
-        for (SharedHeap heap : state.heaps().all()) {
+        for (HeapState heap : state.heaps().all()) {
             int waits = 0;
             for (BlockedLockRequest wait : heap.waits().values()) {
                 waits += wait.lock().watcher() == 0 ? 1 : 0; // the others wait for heap updates
@@ -288,7 +288,7 @@ public final class SpaceInspector {
 
     private static Answer.Lock describe(NamedLock lock) {
         LockOwnership holder = lock.holder();
-        Session session = holder == null ? null : holder.session();
+        SessionState session = holder == null ? null : holder.session();
         var waiting = new ArrayList<Long>();
         for (BlockedLockRequest wait : lock.waitQueue().active()) {
             waiting.add(wait.session().number());

@@ -3,7 +3,7 @@ package org.gridspace.server.engine.insight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.work.HistoryRing;
@@ -17,7 +17,7 @@ final class StoryBuilder {
     private final TypeNode type;
     private final boolean isGone;
     private final List<Step> steps = new ArrayList<>();
-    private List<Cell> cells;
+    private List<FieldPreview> cells;
     private int omitted;
 
     /** The entries that a commit has taken, or those that it has written. */
@@ -74,7 +74,7 @@ final class StoryBuilder {
         }
     }
 
-    StoryBuilder(long entry, TypeNode type, boolean isGone, List<Cell> cells) {
+    StoryBuilder(long entry, TypeNode type, boolean isGone, List<FieldPreview> cells) {
         this.entry = entry;
         this.type = type;
         this.isGone = isGone;

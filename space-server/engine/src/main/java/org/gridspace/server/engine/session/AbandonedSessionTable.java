@@ -18,18 +18,18 @@ public final class AbandonedSessionTable {
     private static final int MIN_SHARES = 8;
 
     private final EngineLimits limits;
-    private final Map<SessionId, Session> byId = new HashMap<>();
+    private final Map<SessionId, SessionState> byId = new HashMap<>();
 
     public AbandonedSessionTable(EngineLimits limits) {
         this.limits = limits;
     }
 
-    public @Nullable Session get(SessionId id) {
+    public @Nullable SessionState get(SessionId id) {
         return byId.get(id);
     }
 
     /** Adds a session. No other session with the same ID may be present; adding the same session again is allowed. */
-    public void add(Session session) {
+    public void add(SessionState session) {
         int before = shares();
         byId.put(session.id(), session);
         if (shares() > before) {
@@ -39,12 +39,12 @@ public final class AbandonedSessionTable {
         }
     }
 
-    public void remove(Session session) {
+    public void remove(SessionState session) {
         byId.remove(session.id(), session);
     }
 
     /** If the session is in this table, drops its oldest events until the rest fit into its share. */
-    public void limitEvents(Session session) {
+    public void limitEvents(SessionState session) {
         if (byId.get(session.id()) == session) {
             trim(session);
         }
@@ -54,7 +54,7 @@ public final class AbandonedSessionTable {
         return byId.size();
     }
 
-    private void trim(Session session) {
+    private void trim(SessionState session) {
         int shares = shares();
         session.events().trim(limits.eventsASession() / shares, limits.eventBytesASession() / shares);
     }

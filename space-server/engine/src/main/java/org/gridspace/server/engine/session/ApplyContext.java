@@ -1,9 +1,9 @@
 package org.gridspace.server.engine.session;
 
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.entries.QuotaUsage;
 
@@ -50,7 +50,7 @@ public final class ApplyContext {
         level = newLevel;
     }
 
-    public void complete(BlockedRequest wait, Outcome outcome) {
+    public void complete(BlockedRequest wait, CommandOutcome outcome) {
         completions.completed(wait.parameters().origin(), SessionScope.outward(outcome, wait.session()));
     }
 
@@ -58,7 +58,7 @@ public final class ApplyContext {
         completions.onEvent(event);
     }
 
-    public void complete(Command.Origin request, Outcome outcome) {
+    public void complete(Command.Origin request, CommandOutcome outcome) {
         completions.completed(request, outcome);
     }
 
@@ -71,7 +71,7 @@ public final class ApplyContext {
     }
 
     /** Returns the party (grid member) whose quota a session's entries are charged to, or 0 for none. */
-    public long partyOf(Session session) {
+    public long partyOf(SessionState session) {
         return level() < QuotaUsage.MIN_FEATURE_LEVEL ? 0 : session.id().party();
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class BlockedLockRequest {
     private final NamedLock lock;
     private final Command.Origin origin;
-    private final Session session;
+    private final SessionState session;
     private final @Nullable String condition;
     private final @Nullable HeapWaitParameters demand;
     private long attachment;
@@ -31,7 +31,7 @@ public final class BlockedLockRequest {
     public BlockedLockRequest(
             NamedLock lock,
             Command.Origin origin,
-            Session session,
+            SessionState session,
             @Nullable String condition,
             long attachment,
             long order,
@@ -46,7 +46,7 @@ public final class BlockedLockRequest {
     public BlockedLockRequest(
             NamedLock lock,
             Command.Origin origin,
-            Session session,
+            SessionState session,
             @Nullable String condition,
             @Nullable HeapWaitParameters demand,
             long attachment,
@@ -71,7 +71,7 @@ public final class BlockedLockRequest {
         return origin;
     }
 
-    public Session session() {
+    public SessionState session() {
         return session;
     }
 

@@ -18,7 +18,7 @@ public final class BlockedRequest extends EntryWatcher {
     public static final int GROUPED_QUEUE = MatchKind.values().length;
 
     private final MatchParameters parameters;
-    private final Session session;
+    private final SessionState session;
     private final @Nullable Transaction transaction;
     private final long attachment;
     private final long order;
@@ -29,7 +29,7 @@ public final class BlockedRequest extends EntryWatcher {
     public BlockedRequest(
             MatchParameters parameters,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction,
             long attachment,
             long order,
@@ -47,7 +47,7 @@ public final class BlockedRequest extends EntryWatcher {
         return parameters;
     }
 
-    public Session session() {
+    public SessionState session() {
         return session;
     }
 

@@ -71,7 +71,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     public void add(
             MatchParameters parameters,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction,
             long deadlineMillis) {
         add(new BlockedRequest(
@@ -83,7 +83,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
      * and sequence number.
      */
     public boolean add(BlockedRequest wait) {
-        Session session = wait.session();
+        SessionState session = wait.session();
         boolean isNew = all.put(wait.order(), wait) == null;
         isNew &= session.waits().put(wait.parameters().origin().sequence(), wait) == null;
         Transaction transaction = wait.transaction();

@@ -24,7 +24,7 @@ public record HeapWaitParameters(
         @Nullable Watch watch) {
 
     /** Creates the parameters for a step of the given session. */
-    public static HeapWaitParameters of(HeapStep step, Session session, List<Long> held, @Nullable Watch watch) {
+    public static HeapWaitParameters of(HeapStep step, SessionState session, List<Long> held, @Nullable Watch watch) {
         return new HeapWaitParameters(holderOf(step, session), step.epoch(), held, step.wanted(), watch);
     }
 
@@ -32,7 +32,7 @@ public record HeapWaitParameters(
      * Returns the ID under which the garbage collector tracks the process that sent the step, or 0 if it is not
      * tracked.
      */
-    public static long holderOf(HeapStep step, Session session) {
+    public static long holderOf(HeapStep step, SessionState session) {
         return step.holder() == 0 || session.scope() == null
                 ? step.holder()
                 : ReferenceHolderTable.ofTask(session.number());

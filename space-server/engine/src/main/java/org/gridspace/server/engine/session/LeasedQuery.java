@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LeasedQuery extends EntryWatcher {
     private final long id;
-    private Session session;
+    private SessionState session;
     private final @Nullable Transaction transaction;
     private long expiresAtMillis;
     private long forgottenAtMillis = SpaceTime.NEVER;
@@ -21,7 +21,7 @@ public abstract class LeasedQuery extends EntryWatcher {
     LeasedQuery(
             long id,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction,
             long expiresAtMillis) {
         super(patterns);
@@ -40,12 +40,12 @@ public abstract class LeasedQuery extends EntryWatcher {
         return id;
     }
 
-    public Session session() {
+    public SessionState session() {
         return session;
     }
 
     /** Makes the given session the owner. */
-    void transferTo(Session heir) {
+    void transferTo(SessionState heir) {
         session = heir;
     }
 

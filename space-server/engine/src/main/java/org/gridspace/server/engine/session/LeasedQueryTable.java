@@ -78,7 +78,7 @@ public final class LeasedQueryTable<G extends LeasedQuery> implements DeadlineQu
     }
 
     /** Transfers a query to another session. */
-    public void transfer(G grant, Session heir) {
+    public void transfer(G grant, SessionState heir) {
         removeFromOwner(grant.session(), grant);
         count(grant, -1);
         grant.transferTo(heir);

@@ -13,7 +13,7 @@ public final class LockNamespace {
     private final int maxLocks;
     private final Map<String, NamedLock> locks = new HashMap<>();
     private final FencingTokenCounter tokens;
-    private final @Nullable SharedHeap heap;
+    private final @Nullable HeapState heap;
 
     /**
      * Creates an empty namespace.
@@ -25,14 +25,14 @@ public final class LockNamespace {
     }
 
     /** Creates the namespace for the monitors of a heap. All heaps share one fencing token counter. */
-    LockNamespace(int maxLocks, FencingTokenCounter tokens, @Nullable SharedHeap heap) {
+    LockNamespace(int maxLocks, FencingTokenCounter tokens, @Nullable HeapState heap) {
         this.maxLocks = maxLocks;
         this.tokens = tokens;
         this.heap = heap;
     }
 
     /** Returns the heap whose monitors this namespace contains, or null if it contains ordinary locks. */
-    public @Nullable SharedHeap heap() {
+    public @Nullable HeapState heap() {
         return heap;
     }
 

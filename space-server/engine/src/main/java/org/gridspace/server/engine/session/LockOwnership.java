@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class LockOwnership {
     private final NamedLock lock;
     private final long token;
-    private final @Nullable Session session;
+    private final @Nullable SessionState session;
     private final long entryId;
     private final Long2ObjectRBTreeMap<Transaction> transactions = new Long2ObjectRBTreeMap<>();
     private final Long2ObjectRBTreeMap<BlockedRequest> waits = new Long2ObjectRBTreeMap<>();
@@ -24,7 +24,7 @@ public final class LockOwnership {
      * @param session the owner, or null if a lingering ownership is restored from a snapshot
      * @param entryId the ID of the token entry that makes the ownership visible to clients, or 0 if there is none
      */
-    public LockOwnership(NamedLock lock, long token, @Nullable Session session, long entryId) {
+    public LockOwnership(NamedLock lock, long token, @Nullable SessionState session, long entryId) {
         this.lock = lock;
         this.token = token;
         this.session = session;
@@ -40,7 +40,7 @@ public final class LockOwnership {
     }
 
     /** Returns the current or former owner, or null for a lingering ownership that was restored from a snapshot. */
-    public @Nullable Session session() {
+    public @Nullable SessionState session() {
         return session;
     }
 

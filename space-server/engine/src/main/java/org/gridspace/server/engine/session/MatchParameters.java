@@ -32,7 +32,7 @@ public record MatchParameters(
      */
     public record Claims(RetryPolicy retry, int count, int groupField, int groupLimit) {}
 
-    public static MatchParameters of(ClaimRequest.Claim request, Session session) {
+    public static MatchParameters of(ClaimRequest.Claim request, SessionState session) {
         return new MatchParameters(
                 session.originOf(request),
                 MatchKind.TAKE,
@@ -41,11 +41,11 @@ public record MatchParameters(
                 new Claims(request.retry(), request.count(), request.groupField(), request.groupLimit()));
     }
 
-    public static MatchParameters of(Request.Match request, Session session) {
+    public static MatchParameters of(Request.Match request, SessionState session) {
         return new MatchParameters(session.originOf(request), request.kind(), request.holdMillis(), 0, null);
     }
 
-    public static MatchParameters of(Request.TakeBatch request, Session session) {
+    public static MatchParameters of(Request.TakeBatch request, SessionState session) {
         return new MatchParameters(session.originOf(request), MatchKind.TAKE, 0, request.maxEntries(), null);
     }
 

@@ -23,7 +23,7 @@ public final class MatchSet extends LeasedQuery {
     public MatchSet(
             long id,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction,
             long expiresAtMillis,
             long upToEntry,

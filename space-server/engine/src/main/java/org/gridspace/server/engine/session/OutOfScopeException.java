@@ -1,6 +1,6 @@
 package org.gridspace.server.engine.session;
 
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.Refusal;
 
 /**
@@ -11,19 +11,19 @@ import org.gridspace.vocabulary.Refusal;
 public final class OutOfScopeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Outcome.Refused refusal;
+    private final transient CommandOutcome.Refused refusal;
 
-    public OutOfScopeException(Outcome.Refused refusal) {
+    public OutOfScopeException(CommandOutcome.Refused refusal) {
         super(refusal.detail(), null, false, false);
         this.refusal = refusal;
     }
 
     public OutOfScopeException(Refusal reason, String detail) {
-        this(new Outcome.Refused(reason, detail));
+        this(new CommandOutcome.Refused(reason, detail));
     }
 
     /** Returns the refusal that is sent to the session. */
-    public Outcome.Refused refusal() {
+    public CommandOutcome.Refused refusal() {
         return refusal;
     }
 }

@@ -19,7 +19,7 @@ public final class Registration extends LeasedQuery {
             long id,
             EventKind kind,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction,
             long expiresAtMillis) {
         super(id, patterns, session, transaction, expiresAtMillis);

@@ -1,87 +1,87 @@
 package org.gridspace.server.engine.session;
 
 import java.util.Arrays;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.vocabulary.FoundEntry;
 
 /**
  * Translates the IDs in a command's outcome into the private IDs that a scoped session (the restricted session of a
  * task) sees. Outcomes that are returned unchanged either contain no IDs or are never sent to a scoped session.
  */
-record ScopedOutcomeTranslator(SessionScope scope) implements Outcome.Visitor<Outcome> {
+record ScopedOutcomeTranslator(SessionScope scope) implements CommandOutcome.Visitor<CommandOutcome> {
     @Override
-    public Outcome found(Outcome.Found outcome) {
-        return new Outcome.Found(entry(outcome.entry()), 0);
+    public CommandOutcome found(CommandOutcome.Found outcome) {
+        return new CommandOutcome.Found(entry(outcome.entry()), 0);
     }
 
     @Override
-    public Outcome foundBatch(Outcome.FoundBatch outcome) {
-        return new Outcome.FoundBatch(
+    public CommandOutcome foundBatch(CommandOutcome.FoundBatch outcome) {
+        return new CommandOutcome.FoundBatch(
                 outcome.entries().stream().map(this::entry).toList());
     }
 
     @Override
-    public Outcome written(Outcome.Written outcome) {
-        return new Outcome.Written(scope.outwardEntry(outcome.entryId()), outcome.expiresAtMillis());
+    public CommandOutcome written(CommandOutcome.Written outcome) {
+        return new CommandOutcome.Written(scope.outwardEntry(outcome.entryId()), outcome.expiresAtMillis());
     }
 
     @Override
-    public Outcome writtenBatch(Outcome.WrittenBatch outcome) {
-        return new Outcome.WrittenBatch(entries(outcome.entryIds()), outcome.expiresAtMillis());
+    public CommandOutcome writtenBatch(CommandOutcome.WrittenBatch outcome) {
+        return new CommandOutcome.WrittenBatch(entries(outcome.entryIds()), outcome.expiresAtMillis());
     }
 
     @Override
-    public Outcome committed(Outcome.Committed outcome) {
-        return new Outcome.Committed(entries(outcome.entryIds()));
+    public CommandOutcome committed(CommandOutcome.Committed outcome) {
+        return new CommandOutcome.Committed(entries(outcome.entryIds()));
     }
 
     @Override
-    public Outcome begun(Outcome.Begun outcome) {
-        return new Outcome.Begun(scope.outwardTransaction(outcome.transaction()), outcome.expiresAtMillis());
+    public CommandOutcome begun(CommandOutcome.Begun outcome) {
+        return new CommandOutcome.Begun(scope.outwardTransaction(outcome.transaction()), outcome.expiresAtMillis());
     }
 
     @Override
-    public Outcome settled(Outcome.Settled outcome) {
+    public CommandOutcome settled(CommandOutcome.Settled outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome registered(Outcome.Registered outcome) {
+    public CommandOutcome registered(CommandOutcome.Registered outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome inherited(Outcome.Inherited outcome) {
+    public CommandOutcome inherited(CommandOutcome.Inherited outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome attempted(Outcome.Attempted outcome) {
+    public CommandOutcome attempted(CommandOutcome.Attempted outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome contentsPage(Outcome.ContentsPage outcome) {
+    public CommandOutcome contentsPage(CommandOutcome.ContentsPage outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome lockGranted(Outcome.LockGranted outcome) {
+    public CommandOutcome lockGranted(CommandOutcome.LockGranted outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome done(Outcome.Done outcome) {
+    public CommandOutcome done(CommandOutcome.Done outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome nothingFound(Outcome.NothingFound outcome) {
+    public CommandOutcome nothingFound(CommandOutcome.NothingFound outcome) {
         return outcome;
     }
 
     @Override
-    public Outcome withdrawn(Outcome.Withdrawn outcome) {
+    public CommandOutcome withdrawn(CommandOutcome.Withdrawn outcome) {
         return outcome;
     }
 

@@ -3,7 +3,7 @@ package org.gridspace.server.engine.session;
 import java.util.Arrays;
 import java.util.List;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -21,7 +21,7 @@ public final class SessionScope {
     private static final int TRANSACTION_HALF_BITS = 20;
 
     private final SharedScopeState ledger;
-    private final Session parent;
+    private final SessionState parent;
     private final Transaction hold;
     private final long longestLeaseMillis;
     private final long key;
@@ -46,7 +46,7 @@ public final class SessionScope {
      */
     public SessionScope(
             SharedScopeState ledger,
-            Session parent,
+            SessionState parent,
             Transaction hold,
             long longestLeaseMillis,
             long number,
@@ -74,7 +74,7 @@ public final class SessionScope {
         return longestLeaseMillis;
     }
 
-    public Session parent() {
+    public SessionState parent() {
         return parent;
     }
 
@@ -136,7 +136,7 @@ public final class SessionScope {
     }
 
     /** Returns the patterns restricted to the session's scope, or unchanged if the session is not scoped. */
-    public static List<CompiledTemplate> restrictToScope(List<CompiledTemplate> patterns, Session session) {
+    public static List<CompiledTemplate> restrictToScope(List<CompiledTemplate> patterns, SessionState session) {
         SessionScope scope = session.scope();
         return scope == null
                 ? patterns
@@ -146,12 +146,12 @@ public final class SessionScope {
     }
 
     /** Translates the IDs in an outcome into the session's private IDs. */
-    public Outcome outward(Outcome outcome) {
-        if (outcome instanceof Outcome.Retained kept) {
+    public CommandOutcome outward(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Retained kept) {
             return kept.accept(outward);
         }
-        return outcome instanceof Outcome.TypeDefined defined
-                ? new Outcome.TypeDefined(outwardType(defined.typeId()))
+        return outcome instanceof CommandOutcome.TypeDefined defined
+                ? new CommandOutcome.TypeDefined(outwardType(defined.typeId()))
                 : outcome;
     }
 
@@ -176,7 +176,7 @@ public final class SessionScope {
     }
 
     /** Returns the outcome as the session must see it: translated if the session is scoped, and unchanged otherwise. */
-    public static Outcome outward(Outcome outcome, @Nullable Session session) {
+    public static CommandOutcome outward(CommandOutcome outcome, @Nullable SessionState session) {
         SessionScope scope = session == null ? null : session.scope();
         return scope == null ? outcome : scope.outward(outcome);
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** Stores the open sessions of a space, indexed by session number, by session ID and by expiry time. */
 public final class SessionTable implements DeadlineQueue.DeadlineSource {
     private final EngineLimits limits;
-    private final Long2ObjectOpenHashMap<Session> byNumber = new Long2ObjectOpenHashMap<>();
-    private final Map<SessionId, Session> byId = new HashMap<>();
+    private final Long2ObjectOpenHashMap<SessionState> byNumber = new Long2ObjectOpenHashMap<>();
+    private final Map<SessionId, SessionState> byId = new HashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue(this);
     private long lastNumber;
 
@@ -22,11 +22,11 @@ public final class SessionTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Opens a session. Returns null if the session limit has been reached. */
-    public @Nullable Session open(SessionId id, long leaseMillis, long nowMillis) {
+    public @Nullable SessionState open(SessionId id, long leaseMillis, long nowMillis) {
         if (byNumber.size() >= limits.sessions()) {
             return null;
         }
-        var session = new Session(++lastNumber, id, leaseMillis, limits);
+        var session = new SessionState(++lastNumber, id, leaseMillis, limits);
         session.renew(nowMillis);
         byNumber.put(session.number(), session);
         byId.put(id, session);
@@ -38,7 +38,7 @@ public final class SessionTable implements DeadlineQueue.DeadlineSource {
      * Adds a session that was read from a snapshot. Returns false if a session with the same number or ID already
      * exists.
      */
-    public boolean restore(Session session) {
+    public boolean restore(SessionState session) {
         boolean isNew = byNumber.put(session.number(), session) == null && byId.put(session.id(), session) == null;
         deadlines.schedule(session.number(), session.expiresAtMillis());
         return isNew;
@@ -53,20 +53,20 @@ public final class SessionTable implements DeadlineQueue.DeadlineSource {
         lastNumber = number;
     }
 
-    public @Nullable Session get(long number) {
+    public @Nullable SessionState get(long number) {
         return byNumber.get(number);
     }
 
-    public @Nullable Session get(SessionId id) {
+    public @Nullable SessionState get(SessionId id) {
         return byId.get(id);
     }
 
-    public void remove(Session session) {
+    public void remove(SessionState session) {
         byNumber.remove(session.number());
         byId.remove(session.id());
     }
 
-    public Iterable<Session> all() {
+    public Iterable<SessionState> all() {
         return byNumber.values();
     }
 
@@ -80,7 +80,7 @@ public final class SessionTable implements DeadlineQueue.DeadlineSource {
 
     @Override
     public long deadlineOf(long number) {
-        Session session = byNumber.get(number);
+        SessionState session = byNumber.get(number);
         return session == null ? SpaceTime.NEVER : session.expiresAtMillis();
     }
 

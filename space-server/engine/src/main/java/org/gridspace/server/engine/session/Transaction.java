@@ -76,7 +76,7 @@ public final class Transaction extends EntryLockOwner {
         }
     }
 
-    private final @Nullable Session session;
+    private final @Nullable SessionState session;
     private @Nullable Claim claim;
     private long leaseMillis;
     private long expiresAtMillis;
@@ -84,18 +84,18 @@ public final class Transaction extends EntryLockOwner {
     private @Nullable CommitProtocol commitProtocol;
     private @Nullable ExternalTransaction external;
     private @Nullable TwoPhaseCommitState commitState;
-    private final Set<Session> scopes = new LinkedHashSet<>(0);
+    private final Set<SessionState> scopes = new LinkedHashSet<>(0);
     private final Long2ObjectRBTreeMap<BlockedRequest> waits = new Long2ObjectRBTreeMap<>();
     private final TreeMap<Long, LockOwnership> guards = new TreeMap<>();
 
-    public Transaction(long id, @Nullable Session session, long expiresAtMillis) {
+    public Transaction(long id, @Nullable SessionState session, long expiresAtMillis) {
         super(id);
         this.session = session;
         this.expiresAtMillis = expiresAtMillis;
     }
 
     /** Returns the session whose end also ends this transaction, or null if there is none. */
-    public @Nullable Session session() {
+    public @Nullable SessionState session() {
         return session;
     }
 
@@ -190,7 +190,7 @@ public final class Transaction extends EntryLockOwner {
     }
 
     /** Returns the scoped sessions that end with this transaction, in the order in which they were opened. */
-    public Set<Session> scopes() {
+    public Set<SessionState> scopes() {
         return scopes;
     }
 

@@ -40,7 +40,7 @@ public final class TransactionTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Starts a transaction that ends with its session. */
-    public Transaction begin(Session session, long leaseMillis, long nowMillis) {
+    public Transaction begin(SessionState session, long leaseMillis, long nowMillis) {
         Transaction transaction = add(++lastId, session, SpaceTime.after(nowMillis, leaseMillis));
         transaction.lease(leaseMillis);
         session.transactions().put(transaction.id(), transaction);
@@ -78,7 +78,7 @@ public final class TransactionTable implements DeadlineQueue.DeadlineSource {
      */
     public boolean restore(Transaction transaction) {
         boolean isNew = open.put(transaction.id(), transaction) == null;
-        Session session = transaction.session();
+        SessionState session = transaction.session();
         if (session != null) {
             session.transactions().put(transaction.id(), transaction);
         }
@@ -100,7 +100,7 @@ public final class TransactionTable implements DeadlineQueue.DeadlineSource {
         lastId = number;
     }
 
-    private Transaction add(long id, @Nullable Session session, long dueMillis) {
+    private Transaction add(long id, @Nullable SessionState session, long dueMillis) {
         var transaction = new Transaction(id, session, dueMillis);
         open.put(id, transaction);
         deadlines.schedule(id, dueMillis);
@@ -128,7 +128,7 @@ public final class TransactionTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Returns the transaction with the given ID if it is active and the session may use it, and null otherwise. */
-    public @Nullable Transaction get(Session session, long id) {
+    public @Nullable Transaction get(SessionState session, long id) {
         Transaction transaction = open.get(id);
         boolean usable = transaction != null
                 && transaction.isActive()
@@ -150,7 +150,7 @@ public final class TransactionTable implements DeadlineQueue.DeadlineSource {
 
     public void remove(Transaction transaction) {
         open.remove(transaction.id());
-        Session session = transaction.session();
+        SessionState session = transaction.session();
         if (session != null) {
             session.transactions().remove(transaction.id());
         }

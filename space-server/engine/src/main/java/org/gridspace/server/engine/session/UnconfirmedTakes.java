@@ -11,16 +11,16 @@ import org.gridspace.server.engine.entries.EntryLockOwner;
 public final class UnconfirmedTakes extends EntryLockOwner {
     private static final long NO_TRANSACTION = 0;
 
-    private final Session session;
+    private final SessionState session;
     private final LongOpenHashSet entries = new LongOpenHashSet(0);
 
-    UnconfirmedTakes(Session session) {
+    UnconfirmedTakes(SessionState session) {
         super(NO_TRANSACTION);
         this.session = session;
     }
 
     /** Returns the session that took the entries. */
-    public Session session() {
+    public SessionState session() {
         return session;
     }
 

@@ -17,7 +17,7 @@ import org.gridspace.server.engine.entries.EntryWatcher;
 import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.MatchParameters;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.MatchKind;
@@ -112,7 +112,7 @@ final class BlockedRequestSection implements SnapshotSection {
     static void read(ByteSource source, RestoreContext to) throws MalformedBytesException {
         BlockedRequestTable waits = to.state().waits();
         long order = to.requireIssued(source.number(), waits.lastOrder(), source);
-        Session session = to.session(source);
+        SessionState session = to.session(source);
         var origin = new Command.Origin(session.number(), source.number());
         var parameters = new MatchParameters(
                 origin, source.constant(MatchKind.values()), source.number(), source.number(), readClaims(source, to));

@@ -14,11 +14,11 @@ import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.heap.HeapNodeTable;
 import org.gridspace.server.engine.heap.ReferenceHolder;
 import org.gridspace.server.engine.session.BlockedLockRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.heap.HeapLimits;
 
@@ -35,7 +35,7 @@ final class HeapSection implements SnapshotSection {
 
     /** A heap together with a copy of its mutable state. */
     private record CapturedHeap(
-            SharedHeap heap,
+            HeapState heap,
             long leaseMillis,
             long expiresAtMillis,
             long epoch,
@@ -62,7 +62,7 @@ final class HeapSection implements SnapshotSection {
         hasCollectors = state.context().level() >= GarbageCollectorCodec.SINCE_VERSION;
         lastNumber = state.heaps().lastNumber();
         lastToken = state.heaps().tokens().last();
-        for (SharedHeap heap : state.heaps().all()) {
+        for (HeapState heap : state.heaps().all()) {
             heaps.add(new CapturedHeap(
                     heap,
                     heap.leaseMillis(),
@@ -79,19 +79,19 @@ final class HeapSection implements SnapshotSection {
         }
     }
 
-    private static List<CapturedOwnership> holds(SharedHeap heap) {
+    private static List<CapturedOwnership> holds(HeapState heap) {
         var holds = new ArrayList<CapturedOwnership>();
         for (NamedLock monitor : heap.monitors().all()) {
             LockOwnership hold = monitor.holder();
-            Session session = hold == null ? null : hold.session();
+            SessionState session = hold == null ? null : hold.session();
             if (hold != null && session != null) {
-                holds.add(new CapturedOwnership(SharedHeap.nodeOf(monitor), hold.token(), session.number()));
+                holds.add(new CapturedOwnership(HeapState.nodeOf(monitor), hold.token(), session.number()));
             }
         }
         return holds;
     }
 
-    private static List<CapturedWait> waits(SharedHeap heap) {
+    private static List<CapturedWait> waits(HeapState heap) {
         var waits = new ArrayList<CapturedWait>();
         for (BlockedLockRequest wait : heap.waits().values()) {
             HeapWaitParameters demand = wait.demand();
@@ -223,7 +223,7 @@ final class HeapSection implements SnapshotSection {
         sink.number(demand.epoch());
         StoredHeapCodec.wanted(demand.wanted(), sink);
         if (watch == null) {
-            sink.u64(SharedHeap.nodeOf(wait.lock()));
+            sink.u64(HeapState.nodeOf(wait.lock()));
             StoredHeapCodec.tokens(demand.held(), sink);
         } else {
             long[] known = watch.known().toLongArray();

@@ -9,11 +9,11 @@ import org.gridspace.server.engine.command.StoredHeapCodec;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.session.BlockedLockRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.LockTable;
 import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.vocabulary.heap.HeapKind;
@@ -40,7 +40,7 @@ final class HeapSectionReader {
     static final int UNSIGNALLED = 3;
     static final int WATCHES = 4;
 
-    private @Nullable SharedHeap heap;
+    private @Nullable HeapState heap;
     private @Nullable HeapNode node;
 
     static void read(ByteSource source, RestoreContext to) throws MalformedBytesException {
@@ -58,7 +58,7 @@ final class HeapSectionReader {
             readHeap(source, to);
             return;
         }
-        SharedHeap target = RestoreContext.requirePresent(heap, "a referenced heap", source);
+        HeapState target = RestoreContext.requirePresent(heap, "a referenced heap", source);
         switch (sort) {
             case NODE -> readNode(target, source, to);
             case HOLDER -> {
@@ -84,7 +84,7 @@ final class HeapSectionReader {
 
     private void readHeap(ByteSource source, RestoreContext to) throws MalformedBytesException {
         SharedHeapTable heaps = to.state().heaps();
-        var read = new SharedHeap(
+        var read = new HeapState(
                 to.requireIssued(source.number(), heaps.lastNumber(), source),
                 StoredHeapCodec.id(source),
                 source.string(HeapLimits.NAME, "name"),
@@ -105,7 +105,7 @@ final class HeapSectionReader {
         return to.state().context().level() >= GarbageCollectorCodec.SINCE_VERSION;
     }
 
-    private void readNode(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
+    private void readNode(HeapState target, ByteSource source, RestoreContext to) throws MalformedBytesException {
         HeapNode read = target.nodes()
                 .restore(
                         source.u64(),
@@ -121,7 +121,7 @@ final class HeapSectionReader {
         }
     }
 
-    private void readSlot(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
+    private void readSlot(HeapState target, ByteSource source, RestoreContext to) throws MalformedBytesException {
         HeapNode of = RestoreContext.requirePresent(node, "a referenced heap node", source);
         int at = source.int32("slot");
         long version = source.number();
@@ -134,20 +134,20 @@ final class HeapSectionReader {
         }
     }
 
-    private static void readHold(SharedHeap target, ByteSource source, RestoreContext to)
+    private static void readHold(HeapState target, ByteSource source, RestoreContext to)
             throws MalformedBytesException {
-        NamedLock monitor = target.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
+        NamedLock monitor = target.monitors().getOrCreate(HeapState.nameOf(source.u64()));
         long token = to.requireIssued(source.number(), target.monitors().lastToken(), source);
         RestoreContext.require(monitor.holder() == null, "a monitor has two owners", source);
         to.state().locks().begin(new LockOwnership(monitor, token, to.session(source), 0));
     }
 
-    private static void readWait(SharedHeap target, ByteSource source, RestoreContext to)
+    private static void readWait(HeapState target, ByteSource source, RestoreContext to)
             throws MalformedBytesException {
         LockTable locks = to.state().locks();
         int sort = source.u8();
         RestoreContext.require(sort <= WATCHES, "unknown type of blocked heap request", source);
-        Session session = to.session(source);
+        SessionState session = to.session(source);
         var origin = new Command.Origin(session.number(), source.number());
         long attachment = source.number();
         long order = to.requireIssued(source.number(), locks.lastOrder(), source);
@@ -162,7 +162,7 @@ final class HeapSectionReader {
             demand = new HeapWaitParameters(holder, epoch, List.of(), wanted, watch);
             lock = target.getOrCreateWatchers(session.number());
         } else {
-            lock = target.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
+            lock = target.monitors().getOrCreate(HeapState.nameOf(source.u64()));
             demand = new HeapWaitParameters(holder, epoch, List.copyOf(StoredHeapCodec.tokens(source)), wanted, null);
         }
         RestoreContext.require(locks.waitOf(order) == null, "duplicate blocked heap request", source);

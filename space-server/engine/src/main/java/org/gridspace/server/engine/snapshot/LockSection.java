@@ -19,7 +19,7 @@ import org.gridspace.server.engine.session.LockNamespace;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.LockTokenEntries;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.LockTable;
@@ -108,7 +108,7 @@ final class LockSection implements SnapshotSection {
         }
     }
 
-    private static CapturedOwnership held(LockOwnership hold, @Nullable Session session) {
+    private static CapturedOwnership held(LockOwnership hold, @Nullable SessionState session) {
         return new CapturedOwnership(
                 hold.lock().name(),
                 hold.token(),
@@ -213,7 +213,7 @@ final class LockSection implements SnapshotSection {
         long token = source.number();
         long number = source.number();
         long entryId = source.number();
-        Session session = number == 0
+        SessionState session = number == 0
                 ? null
                 : RestoreContext.requirePresent(state.sessions().get(number), "a referenced session", source);
         LockNamespace names =
@@ -263,7 +263,7 @@ final class LockSection implements SnapshotSection {
     private static void readWait(ByteSource source, RestoreContext to) throws MalformedBytesException {
         LockTable locks = to.state().locks();
         String name = name(source);
-        Session session = to.session(source);
+        SessionState session = to.session(source);
         var origin = new Command.Origin(session.number(), source.number());
         String condition = source.string(RequestLimits.LOCK_NAME, "condition");
         long order = to.requireIssued(source.number(), locks.lastOrder(), source);

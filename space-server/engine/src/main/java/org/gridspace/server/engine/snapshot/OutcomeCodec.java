@@ -5,7 +5,7 @@ import java.util.List;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
@@ -38,14 +38,14 @@ final class OutcomeCodec {
 
     private OutcomeCodec() {}
 
-    static void write(Outcome.Retained outcome, FoundEntryCodec codec, ByteSink sink) {
+    static void write(CommandOutcome.Retained outcome, FoundEntryCodec codec, ByteSink sink) {
         outcome.accept(new Writer(codec, sink));
     }
 
     /** Writes the type code of an outcome, followed by its fields. */
-    private record Writer(FoundEntryCodec codec, ByteSink sink) implements Outcome.Visitor<ByteSink> {
+    private record Writer(FoundEntryCodec codec, ByteSink sink) implements CommandOutcome.Visitor<ByteSink> {
         @Override
-        public ByteSink found(Outcome.Found outcome) {
+        public ByteSink found(CommandOutcome.Found outcome) {
             sink.u8(FOUND);
             codec.write(outcome.entry(), sink);
             sink.number(outcome.transaction());
@@ -53,7 +53,7 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink foundBatch(Outcome.FoundBatch outcome) {
+        public ByteSink foundBatch(CommandOutcome.FoundBatch outcome) {
             sink.u8(FOUND_BATCH);
             entries(outcome.entries(), codec, sink);
             return sink;
@@ -61,7 +61,7 @@ final class OutcomeCodec {
 
         /** Only claims have receipts, and their entries have reasons only from feature level 7. */
         @Override
-        public ByteSink attempted(Outcome.Attempted outcome) {
+        public ByteSink attempted(CommandOutcome.Attempted outcome) {
             boolean hasReasons =
                     outcome.entries().stream().anyMatch(each -> !each.reason().isEmpty());
             sink.u8(hasReasons ? ATTEMPTED_WITH_REASONS : ATTEMPTED);
@@ -78,7 +78,7 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink written(Outcome.Written outcome) {
+        public ByteSink written(CommandOutcome.Written outcome) {
             sink.u8(WRITTEN);
             sink.number(outcome.entryId());
             StoredValueCodec.time(outcome.expiresAtMillis(), sink);
@@ -86,7 +86,7 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink writtenBatch(Outcome.WrittenBatch outcome) {
+        public ByteSink writtenBatch(CommandOutcome.WrittenBatch outcome) {
             sink.u8(WRITTEN_BATCH);
             sink.numbers(outcome.entryIds());
             for (long expiry : outcome.expiresAtMillis()) {
@@ -96,14 +96,14 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink committed(Outcome.Committed outcome) {
+        public ByteSink committed(CommandOutcome.Committed outcome) {
             sink.u8(COMMITTED);
             sink.numbers(outcome.entryIds());
             return sink;
         }
 
         @Override
-        public ByteSink begun(Outcome.Begun outcome) {
+        public ByteSink begun(CommandOutcome.Begun outcome) {
             sink.u8(BEGUN);
             sink.number(outcome.transaction());
             StoredValueCodec.time(outcome.expiresAtMillis(), sink);
@@ -111,7 +111,7 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink settled(Outcome.Settled outcome) {
+        public ByteSink settled(CommandOutcome.Settled outcome) {
             sink.u8(SETTLED);
             sink.constant(outcome.state());
             sink.flag(outcome.complete());
@@ -119,7 +119,7 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink registered(Outcome.Registered outcome) {
+        public ByteSink registered(CommandOutcome.Registered outcome) {
             sink.u8(REGISTERED);
             sink.number(outcome.registration());
             sink.number(outcome.sequenceNumber());
@@ -128,14 +128,14 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink inherited(Outcome.Inherited outcome) {
+        public ByteSink inherited(CommandOutcome.Inherited outcome) {
             sink.u8(INHERITED);
             sink.numbers(outcome.registrations());
             return sink;
         }
 
         @Override
-        public ByteSink contentsPage(Outcome.ContentsPage outcome) {
+        public ByteSink contentsPage(CommandOutcome.ContentsPage outcome) {
             sink.u8(PAGE);
             sink.number(outcome.contents());
             StoredValueCodec.time(outcome.expiresAtMillis(), sink);
@@ -145,13 +145,13 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink done(Outcome.Done outcome) {
+        public ByteSink done(CommandOutcome.Done outcome) {
             sink.u8(DONE);
             return sink;
         }
 
         @Override
-        public ByteSink lockGranted(Outcome.LockGranted outcome) {
+        public ByteSink lockGranted(CommandOutcome.LockGranted outcome) {
             sink.u8(LOCK_GRANTED);
             sink.number(outcome.token());
             sink.flag(outcome.signalled());
@@ -159,23 +159,23 @@ final class OutcomeCodec {
         }
 
         @Override
-        public ByteSink nothingFound(Outcome.NothingFound outcome) {
+        public ByteSink nothingFound(CommandOutcome.NothingFound outcome) {
             sink.u8(NOTHING_FOUND);
             return sink;
         }
 
         @Override
-        public ByteSink withdrawn(Outcome.Withdrawn outcome) {
+        public ByteSink withdrawn(CommandOutcome.Withdrawn outcome) {
             sink.u8(WITHDRAWN);
             return sink;
         }
     }
 
-    static Outcome.Retained read(ByteSource source, FoundEntryCodec codec) throws MalformedBytesException {
+    static CommandOutcome.Retained read(ByteSource source, FoundEntryCodec codec) throws MalformedBytesException {
         int kind = source.u8();
         return switch (kind) {
-            case FOUND -> new Outcome.Found(codec.read(source), source.number());
-            case FOUND_BATCH -> new Outcome.FoundBatch(entries(source, codec));
+            case FOUND -> new CommandOutcome.Found(codec.read(source), source.number());
+            case FOUND_BATCH -> new CommandOutcome.FoundBatch(entries(source, codec));
             case ATTEMPTED, ATTEMPTED_WITH_REASONS -> {
                 var claimed = new ArrayList<AttemptedEntry>();
                 for (int left = source.count(MIN_ENTRY_BYTES, "entries"); left > 0; left--) {
@@ -185,29 +185,30 @@ final class OutcomeCodec {
                             source.int32("attempts"),
                             kind == ATTEMPTED ? "" : source.string(RequestLimits.REASON_CHARS, "reason")));
                 }
-                yield new Outcome.Attempted(List.copyOf(claimed));
+                yield new CommandOutcome.Attempted(List.copyOf(claimed));
             }
-            case WRITTEN -> new Outcome.Written(source.number(), StoredValueCodec.time(source));
+            case WRITTEN -> new CommandOutcome.Written(source.number(), StoredValueCodec.time(source));
             case WRITTEN_BATCH -> {
                 long[] ids = source.numbers("entries");
                 long[] expiries = new long[ids.length];
                 for (int i = 0; i < ids.length; i++) {
                     expiries[i] = StoredValueCodec.time(source);
                 }
-                yield new Outcome.WrittenBatch(ids, expiries);
+                yield new CommandOutcome.WrittenBatch(ids, expiries);
             }
-            case COMMITTED -> new Outcome.Committed(source.numbers("entries"));
-            case BEGUN -> new Outcome.Begun(source.number(), StoredValueCodec.time(source));
-            case SETTLED -> new Outcome.Settled(source.constant(TransactionState.values()), source.flag());
-            case LOCK_GRANTED -> new Outcome.LockGranted(source.number(), source.flag());
-            case REGISTERED -> new Outcome.Registered(source.number(), source.number(), StoredValueCodec.time(source));
-            case INHERITED -> new Outcome.Inherited(source.numbers("registrations"));
+            case COMMITTED -> new CommandOutcome.Committed(source.numbers("entries"));
+            case BEGUN -> new CommandOutcome.Begun(source.number(), StoredValueCodec.time(source));
+            case SETTLED -> new CommandOutcome.Settled(source.constant(TransactionState.values()), source.flag());
+            case LOCK_GRANTED -> new CommandOutcome.LockGranted(source.number(), source.flag());
+            case REGISTERED ->
+                new CommandOutcome.Registered(source.number(), source.number(), StoredValueCodec.time(source));
+            case INHERITED -> new CommandOutcome.Inherited(source.numbers("registrations"));
             case PAGE ->
-                new Outcome.ContentsPage(
+                new CommandOutcome.ContentsPage(
                         source.number(), StoredValueCodec.time(source), source.flag(), entries(source, codec));
-            case DONE -> new Outcome.Done();
-            case NOTHING_FOUND -> new Outcome.NothingFound();
-            case WITHDRAWN -> new Outcome.Withdrawn();
+            case DONE -> new CommandOutcome.Done();
+            case NOTHING_FOUND -> new CommandOutcome.NothingFound();
+            case WITHDRAWN -> new CommandOutcome.Withdrawn();
             default -> throw source.malformed("unknown outcome type " + kind);
         };
     }

@@ -17,7 +17,7 @@ import org.gridspace.server.engine.session.LeasedQuery;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.EventRegistrationManager;
 import org.gridspace.server.engine.work.SpaceState;
@@ -110,7 +110,7 @@ final class RegistrationAndMatchSetSection {
     static void readRegistration(ByteSource source, RestoreContext to) throws MalformedBytesException {
         EventRegistrationManager registrations = to.state().registrations();
         long id = to.requireIssued(source.number(), registrations.grants().lastId(), source);
-        Session session = to.anySession(source);
+        SessionState session = to.anySession(source);
         Transaction transaction = to.transaction(source);
         long expiresAt = StoredValueCodec.time(source);
         List<CompiledTemplate> patterns = to.patterns(session, source);
@@ -163,7 +163,7 @@ final class RegistrationAndMatchSetSection {
     static void readMatchSet(ByteSource source, RestoreContext to) throws MalformedBytesException {
         LeasedQueryTable<MatchSet> grants = to.state().matchSets().grants();
         long id = to.requireIssued(source.number(), grants.lastId(), source);
-        Session session = to.session(source);
+        SessionState session = to.session(source);
         Transaction transaction = to.transaction(source);
         long expiresAt = StoredValueCodec.time(source);
         List<CompiledTemplate> patterns = to.patterns(session, source);

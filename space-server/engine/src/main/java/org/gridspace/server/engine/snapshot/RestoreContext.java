@@ -12,18 +12,18 @@ import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.TypeNode;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
-import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of a snapshot into an empty space, and resolves references to items that were read earlier. */
 final class RestoreContext {
     private final SpaceState state;
-    private final Map<Long, Session> ended = new HashMap<>();
+    private final Map<Long, SessionState> ended = new HashMap<>();
     private final List<SharedScopeState> ledgers = new ArrayList<>();
     private final HeapSectionReader heapReader = new HeapSectionReader();
     private FoundEntryCodec entries;
@@ -106,7 +106,7 @@ final class RestoreContext {
         }
         state.heaps().updateAllSizes();
         state.locks().linkAll();
-        for (Session session : state.sessions().all()) {
+        for (SessionState session : state.sessions().all()) {
             session.unconfirmed().retain(state.store().table()::contains);
         }
         return state.store().dropOrphanedLocks()
@@ -129,7 +129,7 @@ final class RestoreContext {
     }
 
     /** Returns the sessions that have ended but are still referenced by registrations, by session number. */
-    Map<Long, Session> ended() {
+    Map<Long, SessionState> ended() {
         return ended;
     }
 
@@ -143,14 +143,14 @@ final class RestoreContext {
     }
 
     /** Reads a session number and returns the open session with that number. */
-    Session session(ByteSource source) throws MalformedBytesException {
+    SessionState session(ByteSource source) throws MalformedBytesException {
         return requirePresent(state.sessions().get(source.number()), "a referenced session", source);
     }
 
     /** Reads a session number and returns the session with that number, whether it is open or has ended. */
-    Session anySession(ByteSource source) throws MalformedBytesException {
+    SessionState anySession(ByteSource source) throws MalformedBytesException {
         long number = source.number();
-        Session open = state.sessions().get(number);
+        SessionState open = state.sessions().get(number);
         return open != null ? open : requirePresent(ended.get(number), "a referenced session", source);
     }
 
@@ -176,8 +176,8 @@ final class RestoreContext {
     }
 
     /** Reads a list of templates and converts them to patterns, restricted to the session's scope if it has one. */
-    List<CompiledTemplate> patterns(Session session, ByteSource source) throws MalformedBytesException {
-        List<Template> templates = StoredValueCodec.templates(source);
+    List<CompiledTemplate> patterns(SessionState session, ByteSource source) throws MalformedBytesException {
+        List<EncodedTemplate> templates = StoredValueCodec.templates(source);
         require(state.validator().refusalOfTemplates(templates) == null, "invalid templates", source);
         return SessionScope.restrictToScope(state.validator().patterns(templates), session);
     }
@@ -197,7 +197,7 @@ final class RestoreContext {
      * Marks an entry as held by the session that took it without acknowledging the take. If the entry turns out not to
      * be in the snapshot, {@link #finish} removes the mark again.
      */
-    void restoreUnconfirmedTake(long entry, Session session, ByteSource source) throws MalformedBytesException {
+    void restoreUnconfirmedTake(long entry, SessionState session, ByteSource source) throws MalformedBytesException {
         if (state.context().level() >= 2) {
             EntryLock lock = state.store().lock(entry);
             require(lock.isFree(), "an entry is held by two sessions or transactions", source);

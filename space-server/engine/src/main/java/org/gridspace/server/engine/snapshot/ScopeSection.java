@@ -15,8 +15,8 @@ import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.entries.TypeNode;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
@@ -58,7 +58,7 @@ final class ScopeSection {
         if (ledgers.isEmpty()) {
             return; // Without shared scope state there are no scoped sessions either.
         }
-        for (Session session : state.sessions().all()) {
+        for (SessionState session : state.sessions().all()) {
             SessionScope scope = session.scope();
             if (scope != null) {
                 sessions.add(new CapturedScopedSession(
@@ -162,13 +162,13 @@ final class ScopeSection {
     }
 
     static void readScope(ByteSource source, RestoreContext to) throws MalformedBytesException {
-        Session session = to.session(source);
+        SessionState session = to.session(source);
         int place = source.int32("scope");
         RestoreContext.require(
                 place >= 0 && place < to.ledgers().size(),
                 "a scoped session refers to a scope that does not exist",
                 source);
-        Session parent = to.session(source);
+        SessionState parent = to.session(source);
         Transaction hold = RestoreContext.requirePresent(
                 to.transaction(source), "the transaction that a scoped session depends on", source);
         RestoreContext.require(

@@ -13,12 +13,12 @@ import org.gridspace.server.bytes.BlockWriter;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.FoundEntry;
@@ -34,16 +34,16 @@ final class SessionSection {
     private final List<CapturedSession> sessions = new ArrayList<>();
     private final FoundEntryCodec codec;
 
-    private record CapturedSession(Session.Frozen session, boolean ended) {}
+    private record CapturedSession(SessionState.Frozen session, boolean ended) {}
 
     SessionSection(SpaceState state, FoundEntryCodec codec) {
         this.codec = codec;
-        for (Session session : state.sessions().all()) {
+        for (SessionState session : state.sessions().all()) {
             sessions.add(new CapturedSession(session.freeze(), false));
         }
-        var ended = new TreeMap<Long, Session>();
+        var ended = new TreeMap<Long, SessionState>();
         for (Registration registration : state.registrations().grants().all()) {
-            Session session = registration.session();
+            SessionState session = registration.session();
             if (state.sessions().get(session.number()) == null) {
                 ended.put(session.number(), session);
             }
@@ -66,7 +66,7 @@ final class SessionSection {
     }
 
     /** Writes a session. For a session that has ended, writes only the fields that can still be observed. */
-    private static void write(Session.Frozen session, boolean ended, ByteSink sink) {
+    private static void write(SessionState.Frozen session, boolean ended, ByteSink sink) {
         sink.number(session.number());
         sink.u8((session.attached() ? ATTACHED : 0) | (ended ? ENDED : 0));
         StoredValueCodec.sessionId(session.id(), sink);
@@ -98,14 +98,14 @@ final class SessionSection {
         long lastEvent = source.number();
         RestoreContext.require(
                 lease > 0 && lastEvent >= 0, "a session has an invalid lease duration or event number", source);
-        Session session = new Session(number, id, lease, to.state().limits());
+        SessionState session = new SessionState(number, id, lease, to.state().limits());
         if (flags == ENDED) {
             session.detach();
             session.events().lastNumber(lastEvent);
             RestoreContext.require(to.ended().put(number, session) == null, "duplicate session", source);
             return;
         }
-        session.restore(new Session.Frozen(
+        session.restore(new SessionState.Frozen(
                 number,
                 id,
                 lease,
@@ -142,7 +142,7 @@ final class SessionSection {
             if (kept.ended()) {
                 continue;
             }
-            for (Map.Entry<Long, Session.Receipt> each :
+            for (Map.Entry<Long, SessionState.Receipt> each :
                     kept.session().receipts().entrySet()) {
                 ByteSink sink = out.sink();
                 sink.number(kept.session().number());
@@ -159,9 +159,9 @@ final class SessionSection {
     }
 
     static void readReceipt(ByteSource source, RestoreContext to) throws MalformedBytesException {
-        Session session = to.session(source);
+        SessionState session = to.session(source);
         long sequence = source.number();
-        Outcome.Retained outcome = OutcomeCodec.read(source, to.entries());
+        CommandOutcome.Retained outcome = OutcomeCodec.read(source, to.entries());
         long[] until = new long[source.count(1, "moments")];
         for (int i = 0; i < until.length; i++) {
             until[i] = StoredValueCodec.time(source);
@@ -172,7 +172,7 @@ final class SessionSection {
                 "the number of expiry times in a receipt does not match its number of entries",
                 source);
         if (until.length > 0) {
-            for (FoundEntry entry : Session.entriesOf(outcome)) {
+            for (FoundEntry entry : SessionState.entriesOf(outcome)) {
                 to.requireIssued(entry.entryId(), to.state().store().lastId(), source);
                 to.requireFields(entry.typeId(), entry.fields(), source);
                 to.restoreUnconfirmedTake(entry.entryId(), session, source);
@@ -201,7 +201,7 @@ final class SessionSection {
     }
 
     static void readEvent(ByteSource source, RestoreContext to) throws MalformedBytesException {
-        Session session = to.anySession(source);
+        SessionState session = to.anySession(source);
         var event = new Completions.Event(
                 session.number(),
                 to.requireIssued(source.number(), session.events().lastNumber(), source),

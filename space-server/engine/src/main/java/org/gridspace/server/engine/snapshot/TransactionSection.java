@@ -14,7 +14,7 @@ import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.ExternalTransaction;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.session.TwoPhaseCommitState;
@@ -49,7 +49,7 @@ final class TransactionSection implements SnapshotSection {
 
     TransactionSection(SpaceState state) {
         for (Transaction transaction : state.transactions().all()) {
-            Session session = transaction.session();
+            SessionState session = transaction.session();
             ExternalTransaction external = transaction.external();
             TwoPhaseCommitState commitState = transaction.commitState();
             transaction.share();
@@ -152,7 +152,7 @@ final class TransactionSection implements SnapshotSection {
         long id = source.number();
         int flags = source.u8();
         long owner = source.number();
-        Session session = owner == 0
+        SessionState session = owner == 0
                 ? null
                 : RestoreContext.requirePresent(state.sessions().get(owner), "a referenced session", source);
         RestoreContext.require(

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.gridspace.insight.Story;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
@@ -22,16 +22,16 @@ import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.StoredVersions;
 import org.gridspace.server.engine.session.EntryBatch;
 import org.gridspace.server.engine.session.MatchParameters;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.OperationHandlers;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Handles requests to claim, release and replace entries, to write them with a delay or a condition, to remove and count
  * them, to end their delays, and to list and revive dead ones.
  */
-final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Outcome> {
+final class ClaimRequestHandler implements OperationHandlers.Claims<SessionState, CommandOutcome> {
     private final SpaceState state;
     private final EntryStore store;
     private final RequestValidator validator;
@@ -52,8 +52,8 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
     }
 
     @Override
-    public Outcome claim(ClaimRequest.Claim request, Session session) {
-        Outcome.Refused refusal = refusalOf(request.template(), StoredVersions.Search.CLAIM);
+    public CommandOutcome claim(ClaimRequest.Claim request, SessionState session) {
+        CommandOutcome.Refused refusal = refusalOf(request.template(), StoredVersions.Search.CLAIM);
         if (refusal != null) {
             return refusal;
         } else if (!request.retry().isValid()
@@ -70,7 +70,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                     Refusal.BAD_REQUEST,
                     "a limit for each group requires feature level 8, groups and a number in range");
         } else if (state.transactions().isFull()) {
-            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
+            return CommandOutcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         return state.matcher()
                 .takeBatch(
@@ -96,7 +96,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
     }
 
     @Override
-    public Outcome release(ClaimRequest.Release request, Session session) {
+    public CommandOutcome release(ClaimRequest.Release request, SessionState session) {
         Transaction transaction = state.transactions().get(session, request.transaction());
         if (transaction == null || transaction.claim() == null) {
             return unknownTransaction(request.transaction());
@@ -114,11 +114,11 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         }
         state.terminations().releaseClaim(transaction, request.kind(), request.delayMillis(), request.reason());
         state.terminations().abort(transaction);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     @Override
-    public Outcome giveBack(ClaimRequest.GiveBack request, Session session) {
+    public CommandOutcome giveBack(ClaimRequest.GiveBack request, SessionState session) {
         Transaction transaction = state.transactions().get(session, request.transaction());
         if (state.context().level() < ClaimRequest.GiveBack.SINCE) {
             return refused(Refusal.BAD_REQUEST, "giving entries back requires feature level 9");
@@ -127,21 +127,21 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         }
         var ids = new LongRBTreeSet();
         var asked = new LongOpenHashSet(request.entryIds());
-        Outcome receipt = session.receipt(request.take());
-        for (FoundEntry entry : receipt == null ? List.<FoundEntry>of() : Session.entriesOf(receipt)) {
+        CommandOutcome receipt = session.receipt(request.take());
+        for (FoundEntry entry : receipt == null ? List.<FoundEntry>of() : SessionState.entriesOf(receipt)) {
             if (asked.contains(entry.entryId())
                     && !Objects.requireNonNull(state.types().node(entry.typeId()))
                             .isJobEntry()) {
                 ids.add(entry.entryId());
             }
         }
-        return new Outcome.Committed(state.terminations().giveBack(request, ids, session, transaction));
+        return new CommandOutcome.Committed(state.terminations().giveBack(request, ids, session, transaction));
     }
 
     @Override
-    public Outcome writeAfter(ClaimRequest.WriteAfter request, Session session) {
+    public CommandOutcome writeAfter(ClaimRequest.WriteAfter request, SessionState session) {
         NewEntry entry = request.entry();
-        Outcome.Refused refusal = refusalOf(validator.refusalOf(entry), entry.typeId());
+        CommandOutcome.Refused refusal = refusalOf(validator.refusalOf(entry), entry.typeId());
         if (refusal != null) {
             return refusal;
         } else if (request.delayMillis() < 0) {
@@ -150,41 +150,41 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         long id = write(session)
                 .apply(null, List.of(new ConditionalEntry(entry, request.delayMillis(), List.of(), null)))[0];
         long start = SpaceTime.after(state.context().nowMillis(), request.delayMillis());
-        return new Outcome.Written(id, SpaceTime.after(start, entry.leaseMillis()));
+        return new CommandOutcome.Written(id, SpaceTime.after(start, entry.leaseMillis()));
     }
 
-    private ConditionalWrite write(Session session) {
+    private ConditionalWrite write(SessionState session) {
         return new ConditionalWrite(state, this::pattern, state.context().partyOf(session));
     }
 
     @Override
-    public Outcome writeIf(ClaimRequest.WriteIf request, Session session) {
-        Outcome.Refused refusal = refusalOf(request.entries());
+    public CommandOutcome writeIf(ClaimRequest.WriteIf request, SessionState session) {
+        CommandOutcome.Refused refusal = refusalOf(request.entries());
         Transaction claim = state.transactions().get(session, request.claim());
         if (refusal != null) {
             return refusal;
         } else if (request.claim() != 0 && (claim == null || claim.claim() == null)) {
             return unknownTransaction(request.claim());
         } else if (claim != null && claim.commitProtocol() != null) {
-            return Outcome.Refused.NEEDS_TWO_PHASE_COMMIT;
+            return CommandOutcome.Refused.NEEDS_TWO_PHASE_COMMIT;
         }
-        return new Outcome.Committed(write(session).apply(claim, request.entries()));
+        return new CommandOutcome.Committed(write(session).apply(claim, request.entries()));
     }
 
     @Override
-    public Outcome remove(ClaimRequest.Remove request, Session session) {
-        Outcome.Refused refusal = refusalOfSelection(request.template());
+    public CommandOutcome remove(ClaimRequest.Remove request, SessionState session) {
+        CommandOutcome.Refused refusal = refusalOfSelection(request.template());
         if (refusal != null) {
             return refusal;
         }
         LongList ids = new EntrySelection(store, pattern(request.template()))
                 .removable(request.afterEntryId(), RequestLimits.CLAIMED_ENTRIES);
         ids.forEach(id -> state.terminations().removeEntry(id));
-        return new Outcome.Committed(ids.toLongArray());
+        return new CommandOutcome.Committed(ids.toLongArray());
     }
 
     @Override
-    public Outcome throttle(ClaimRequest.Throttle request, Session session) {
+    public CommandOutcome throttle(ClaimRequest.Throttle request, SessionState session) {
         if (state.context().level() < FeatureLevel.CONDITIONS) {
             return needsConditions();
         } else if (!ClaimRequest.Throttle.isValid(request.claims(), request.periodMillis())) {
@@ -206,20 +206,20 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 yield true;
             }
         };
-        return fits ? new Outcome.Done() : refused(Refusal.LIMIT, "too many classes are paused or limited");
+        return fits ? new CommandOutcome.Done() : refused(Refusal.LIMIT, "too many classes are paused or limited");
     }
 
     @Override
-    public Outcome count(ClaimRequest.Count request, Session session) {
-        Outcome.Refused refusal = refusalOfSelection(request.template());
+    public CommandOutcome count(ClaimRequest.Count request, SessionState session) {
+        CommandOutcome.Refused refusal = refusalOfSelection(request.template());
         return refusal != null
                 ? refusal
-                : new Outcome.Counted(new EntrySelection(store, pattern(request.template())).count());
+                : new CommandOutcome.Counted(new EntrySelection(store, pattern(request.template())).count());
     }
 
     @Override
-    public Outcome listDead(ClaimRequest.ListDead request, Session session) {
-        Outcome.Refused refusal = refusalOf(request.template());
+    public CommandOutcome listDead(ClaimRequest.ListDead request, SessionState session) {
+        CommandOutcome.Refused refusal = refusalOf(request.template());
         if (refusal != null) {
             return refusal;
         }
@@ -235,12 +235,12 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             AttemptTable.Row row = store.attempts().get(id);
             page.add(new AttemptedEntry(entry, 0, row.failedAttempts(), row.reason()));
         }
-        return new Outcome.Attempted(List.copyOf(page));
+        return new CommandOutcome.Attempted(List.copyOf(page));
     }
 
     @Override
-    public Outcome revive(ClaimRequest.Revive request, Session session) {
-        Outcome.Refused refusal = refusalOf(request.template());
+    public CommandOutcome revive(ClaimRequest.Revive request, SessionState session) {
+        CommandOutcome.Refused refusal = refusalOf(request.template());
         if (refusal != null) {
             return refusal;
         }
@@ -255,12 +255,12 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         } else {
             state.terminations().revive(ids);
         }
-        return new Outcome.Committed(ids.toLongArray());
+        return new CommandOutcome.Committed(ids.toLongArray());
     }
 
     @Override
-    public Outcome endDelay(ClaimRequest.EndDelay request, Session session) {
-        Outcome.Refused refusal = state.context().level() < ClaimRequest.EndDelay.SINCE
+    public CommandOutcome endDelay(ClaimRequest.EndDelay request, SessionState session) {
+        CommandOutcome.Refused refusal = state.context().level() < ClaimRequest.EndDelay.SINCE
                 ? refused(Refusal.BAD_REQUEST, "ending a delay requires feature level 8")
                 : refusalOf(request.template());
         if (refusal != null) {
@@ -282,21 +282,21 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         } else {
             state.terminations().advance(ids);
         }
-        return new Outcome.Committed(ids.toLongArray());
+        return new CommandOutcome.Committed(ids.toLongArray());
     }
 
     @Override
-    public Outcome replace(ClaimRequest.Replace request, Session session) {
+    public CommandOutcome replace(ClaimRequest.Replace request, SessionState session) {
         long id = request.entryId();
         if (!store.table().contains(id) || store.lockIfAny(id) != null) {
-            Outcome.Refused refusal = refusalOf(null, 0); // only the feature level
-            return refusal == null ? new Outcome.Committed(new long[0]) : refusal;
+            CommandOutcome.Refused refusal = refusalOf(null, 0); // only the feature level
+            return refusal == null ? new CommandOutcome.Committed(new long[0]) : refusal;
         }
         long now = state.context().nowMillis();
         long expiry = store.table().expiresAtMillis(id);
         var entry = new NewEntry(
                 store.table().typeId(id), request.fields(), expiry == SpaceTime.NEVER ? Long.MAX_VALUE : expiry - now);
-        Outcome.Refused refusal = refusalOf(validator.refusalOf(entry), entry.typeId());
+        CommandOutcome.Refused refusal = refusalOf(validator.refusalOf(entry), entry.typeId());
         if (refusal != null) {
             return refusal;
         }
@@ -321,18 +321,18 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             store.attempts().markTimeOfDay(written[0], timeOfDay);
         }
         store.chargeTo(state.context().partyOf(session), written);
-        return new Outcome.Committed(written);
+        return new CommandOutcome.Committed(written);
     }
 
-    private Outcome.@Nullable Refused refusalOf(List<ConditionalEntry> entries) {
+    private CommandOutcome.@Nullable Refused refusalOf(List<ConditionalEntry> entries) {
         if (state.context().level() < FeatureLevel.CONDITIONS) {
             return needsConditions();
         } else if (entries.size() > state.limits().batchEntries()) {
-            return Outcome.Refused.TOO_MANY_ENTRIES;
+            return CommandOutcome.Refused.TOO_MANY_ENTRIES;
         }
-        var templates = new ArrayList<Template>(0);
+        var templates = new ArrayList<EncodedTemplate>(0);
         for (ConditionalEntry each : entries) {
-            Outcome.Refused refusal = refusalOf(each);
+            CommandOutcome.Refused refusal = refusalOf(each);
             if (refusal != null) {
                 return refusal;
             }
@@ -341,8 +341,8 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         return validator.refusalOfScans(templates);
     }
 
-    private Outcome.@Nullable Refused refusalOf(ConditionalEntry entry) {
-        Outcome.Refused refusal =
+    private CommandOutcome.@Nullable Refused refusalOf(ConditionalEntry entry) {
+        CommandOutcome.Refused refusal =
                 refusalOf(validator.refusalOf(entry.entry()), entry.entry().typeId());
         for (ConditionalEntry.Unless unless : entry.unless()) {
             refusal = refusal == null ? refusalOf(unless.template()) : refusal;
@@ -365,25 +365,25 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 : refusal;
     }
 
-    private Outcome.@Nullable Refused refusalOfSelection(Template template) {
+    private CommandOutcome.@Nullable Refused refusalOfSelection(EncodedTemplate template) {
         return state.context().level() < FeatureLevel.CONDITIONS ? needsConditions() : refusalOf(template);
     }
 
-    private static Outcome.Refused needsConditions() {
+    private static CommandOutcome.Refused needsConditions() {
         return refused(
                 Refusal.BAD_REQUEST, "conditional writes, limits, removing and counting require feature level 7");
     }
 
-    private Outcome.@Nullable Refused refusalOf(Template template) {
+    private CommandOutcome.@Nullable Refused refusalOf(EncodedTemplate template) {
         return refusalOf(template, StoredVersions.Search.ALL);
     }
 
-    private Outcome.@Nullable Refused refusalOf(Template template, StoredVersions.Search search) {
+    private CommandOutcome.@Nullable Refused refusalOf(EncodedTemplate template, StoredVersions.Search search) {
         return refusalOf(validator.refusalOfSearch(template, search), template.typeIdWithoutFlags());
     }
 
     /** @param invalid the refusal of the request's entry or template, or null if that is valid */
-    private Outcome.@Nullable Refused refusalOf(Outcome.@Nullable Refused invalid, int typeId) {
+    private CommandOutcome.@Nullable Refused refusalOf(CommandOutcome.@Nullable Refused invalid, int typeId) {
         if (state.context().level() < FeatureLevel.CONSUMERS) {
             return refused(Refusal.BAD_REQUEST, "claims, delayed entries and dead entries require feature level 6");
         } else if (invalid == null
@@ -394,7 +394,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         return invalid;
     }
 
-    private CompiledTemplate pattern(Template template) {
+    private CompiledTemplate pattern(EncodedTemplate template) {
         return validator.patternWithoutJobs(template);
     }
 }

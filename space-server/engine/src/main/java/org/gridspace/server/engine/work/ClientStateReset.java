@@ -1,11 +1,11 @@
 package org.gridspace.server.engine.work;
 
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.Refusal;
@@ -40,14 +40,14 @@ public final class ClientStateReset {
                 state.matchSets().end(set);
             }
         }
-        for (Session session : state.sessions().all()) {
+        for (SessionState session : state.sessions().all()) {
             for (BlockedRequest wait : List.copyOf(
                     session.waits().values())) { // end them before entries are returned that they could receive
-                state.matcher().end(wait, new Outcome.Refused(Refusal.SESSION_ENDED, "the session ended"));
+                state.matcher().end(wait, new CommandOutcome.Refused(Refusal.SESSION_ENDED, "the session ended"));
             }
         }
         int promised = undo(state.transactions(), state.terminations());
-        for (Session session = any(state); session != null; session = any(state)) {
+        for (SessionState session = any(state); session != null; session = any(state)) {
             state.terminations().endSession(session, true);
         }
         state.scopes().forgetKey();
@@ -73,7 +73,7 @@ public final class ClientStateReset {
         return promised;
     }
 
-    private static @Nullable Session any(SpaceState state) {
+    private static @Nullable SessionState any(SpaceState state) {
         var all = state.sessions().all().iterator();
         return all.hasNext() ? all.next() : null;
     }

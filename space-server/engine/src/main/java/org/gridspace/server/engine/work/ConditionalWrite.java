@@ -12,8 +12,8 @@ import org.gridspace.server.engine.entries.EntrySelection;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ConditionalWrite {
     private final SpaceState state;
     private final EntryStore store;
-    private final Function<Template, CompiledTemplate> compiler;
+    private final Function<EncodedTemplate, CompiledTemplate> compiler;
     private final long party;
 
     /** The new ready entries. They are in no set, unless a condition had to see them. */
@@ -32,7 +32,7 @@ final class ConditionalWrite {
     private final LongList markers = new LongArrayList(0);
     private int shown;
 
-    ConditionalWrite(SpaceState state, Function<Template, CompiledTemplate> compiler, long party) {
+    ConditionalWrite(SpaceState state, Function<EncodedTemplate, CompiledTemplate> compiler, long party) {
         this.state = state;
         this.store = state.store();
         this.compiler = compiler;
@@ -61,7 +61,7 @@ final class ConditionalWrite {
     private boolean isSkipped(ConditionalEntry entry) {
         NewEntry marker = entry.marker();
         if (marker != null
-                && select(new Template(marker.typeId(), marker.fields())).exists()) {
+                && select(new EncodedTemplate(marker.typeId(), marker.fields())).exists()) {
             return true;
         }
         for (ConditionalEntry.Unless unless : entry.unless()) {
@@ -84,7 +84,7 @@ final class ConditionalWrite {
         return dead >= 0;
     }
 
-    private EntrySelection select(Template template) {
+    private EntrySelection select(EncodedTemplate template) {
         return new EntrySelection(store, compiler.apply(template));
     }
 

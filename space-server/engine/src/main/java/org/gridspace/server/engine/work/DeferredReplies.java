@@ -2,9 +2,9 @@ package org.gridspace.server.engine.work;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.session.ApplyContext;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 
 /**
@@ -20,17 +20,17 @@ final class DeferredReplies {
     }
 
     /** Defers the reply to a request. The request is answered at most once. */
-    Outcome defer(Session session, Command.Origin origin, List<Command.Origin> waiting) {
+    CommandOutcome defer(SessionState session, Command.Origin origin, List<Command.Origin> waiting) {
         session.undecided().add(origin.sequence());
         waiting.add(origin);
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     /** Answers a request, unless its session has ended in the meantime. */
-    void answer(Command.Origin origin, Outcome outcome) {
-        Session session = sessions.get(origin.session());
+    void answer(Command.Origin origin, CommandOutcome outcome) {
+        SessionState session = sessions.get(origin.session());
         if (session != null && session.undecided().remove(origin.sequence())) {
-            if (outcome instanceof Outcome.Settled settled) {
+            if (outcome instanceof CommandOutcome.Settled settled) {
                 session.storeReceipt(
                         origin.sequence(), settled); // without a receipt, a retry would find the transaction unknown
             }
@@ -39,7 +39,7 @@ final class DeferredReplies {
     }
 
     /** Answers all requests in the list and clears it. */
-    void answerAll(List<Command.Origin> waiting, Outcome outcome) {
+    void answerAll(List<Command.Origin> waiting, CommandOutcome outcome) {
         List<Command.Origin> now = List.copyOf(waiting);
         waiting.clear();
         now.forEach(origin -> answer(origin, outcome));

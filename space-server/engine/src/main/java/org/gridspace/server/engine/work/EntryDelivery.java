@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.gridspace.insight.Story;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -18,7 +18,7 @@ import org.gridspace.server.engine.entries.ThrottleTable;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.EntryBatch;
 import org.gridspace.server.engine.session.MatchParameters;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.AttemptedEntry;
@@ -55,13 +55,14 @@ final class EntryDelivery {
     }
 
     /** Reads or takes one entry, and returns the reply. */
-    Outcome.Found deliver(MatchParameters parameters, Session session, @Nullable Transaction transaction, long id) {
+    CommandOutcome.Found deliver(
+            MatchParameters parameters, SessionState session, @Nullable Transaction transaction, long id) {
         EntryTable table = store.table();
         Transaction holder = parameters.holdMillis() > 0
                 ? transactions.begin(session, parameters.holdMillis(), context.nowMillis())
                 : transaction;
         long held = parameters.holdMillis() > 0 && holder != null ? holder.id() : 0;
-        var found = new Outcome.Found(store.found(id), held);
+        var found = new CommandOutcome.Found(store.found(id), held);
         long sequence = parameters.origin().sequence();
         if (!parameters.takes()) {
             store.typeOf(id).statistics().read();
@@ -81,14 +82,15 @@ final class EntryDelivery {
     }
 
     /** Returns the reply for entries that have been taken or claimed. */
-    Outcome deliver(MatchParameters parameters, Session session, @Nullable Transaction transaction, EntryBatch batch) {
+    CommandOutcome deliver(
+            MatchParameters parameters, SessionState session, @Nullable Transaction transaction, EntryBatch batch) {
         if (parameters.claims() != null) {
-            var claimed = new Outcome.Attempted(
+            var claimed = new CommandOutcome.Attempted(
                     batch.entries().stream().map(this::claimed).toList());
             session.storeReceipt(parameters.origin().sequence(), claimed);
             return claimed;
         }
-        var found = new Outcome.FoundBatch(batch.entries());
+        var found = new CommandOutcome.FoundBatch(batch.entries());
         if (transaction == null) {
             session.storeTakeReceipt(parameters.origin().sequence(), found, batch.expiries());
         } else {
@@ -110,7 +112,7 @@ final class EntryDelivery {
     EntryBatch take(
             MatchParameters parameters,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction) {
         MatchParameters.Claims claims = parameters.claims();
         var batch = new EntryBatch(parameters.maxEntries(), limits);
@@ -158,7 +160,7 @@ final class EntryDelivery {
                 && !store.throttles().isLimited(store.typeOf(id));
     }
 
-    private Transaction beginClaim(MatchParameters.Claims claims, EntryBatch batch, Session session, long id) {
+    private Transaction beginClaim(MatchParameters.Claims claims, EntryBatch batch, SessionState session, long id) {
         boolean isAhead = batch.size() >= claims.count() && context.level() >= ClaimRequest.FREE_AHEAD_SINCE;
         Transaction transaction = transactions.begin(session, Long.MAX_VALUE, context.nowMillis());
         transaction.claim(
@@ -168,7 +170,7 @@ final class EntryDelivery {
     }
 
     /** Takes one entry, and adds it to a batch. */
-    void take(EntryBatch batch, Session session, @Nullable Transaction transaction, long id) {
+    void take(EntryBatch batch, SessionState session, @Nullable Transaction transaction, long id) {
         batch.add(store.found(id), store.table().expiresAtMillis(id));
         takeOut(session, transaction, id);
     }
@@ -177,7 +179,7 @@ final class EntryDelivery {
      * Read-locks an entry so that other transactions cannot take it. Does nothing if {@code transaction} is null or
      * wrote the entry itself.
      */
-    void readUnder(Session session, @Nullable Transaction transaction, long id) {
+    void readUnder(SessionState session, @Nullable Transaction transaction, long id) {
         if (transaction != null && !transaction.written().contains(id)) {
             if (transaction.addRead(id)) {
                 store.lock(id).readBy(transaction);
@@ -186,7 +188,7 @@ final class EntryDelivery {
         }
     }
 
-    private void takeOut(Session session, @Nullable Transaction transaction, long id) {
+    private void takeOut(SessionState session, @Nullable Transaction transaction, long id) {
         if (transaction == null || !transaction.hasClaimedAhead(id)) { // see TerminationHandler.countAsStarted
             history.record(kindOfTake(transaction, id), id, transaction, session);
             store.typeOf(id).statistics().take(context.nowMillis());

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -28,7 +28,7 @@ import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.EntryBatch;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.MatchParameters;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.MatchKind;
@@ -85,11 +85,11 @@ public final class EntryMatcher {
     }
 
     /** Answers a read or take immediately, or blocks it. */
-    public Outcome match(
-            Request.Match request, CompiledTemplate pattern, Session session, @Nullable Transaction transaction) {
+    public CommandOutcome match(
+            Request.Match request, CompiledTemplate pattern, SessionState session, @Nullable Transaction transaction) {
         MatchParameters parameters = MatchParameters.of(request, session);
         if (request.holdMillis() > 0 && transactions.isFull()) {
-            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
+            return CommandOutcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         if (parameters.takes()) {
             noteTaker(session, pattern, parameters);
@@ -100,17 +100,17 @@ public final class EntryMatcher {
         }
         if (request.timeoutMillis() == 0
                 || request.kind().ifExists() && !store.isBlocked(pattern, parameters.takes(), transaction)) {
-            return new Outcome.NothingFound();
+            return new CommandOutcome.NothingFound();
         }
         return waitFor(request, parameters, List.of(pattern), session, transaction);
     }
 
     /** Takes or claims the matching entries that are available now, or blocks until there is at least one. */
-    Outcome takeBatch(
+    CommandOutcome takeBatch(
             Operation.Waiting request,
             MatchParameters parameters,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction) {
         patterns.forEach(each -> noteTaker(session, each, parameters));
         EntryBatch batch = delivery.take(parameters, patterns, session, transaction);
@@ -118,18 +118,18 @@ public final class EntryMatcher {
             return delivery.deliver(parameters, session, transaction, batch);
         }
         return request.timeoutMillis() == 0
-                ? new Outcome.NothingFound()
+                ? new CommandOutcome.NothingFound()
                 : waitFor(request, parameters, patterns, session, transaction);
     }
 
-    private Outcome waitFor(
+    private CommandOutcome waitFor(
             Operation.Waiting request,
             MatchParameters parameters,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction) {
         if (waits.isFull()) {
-            return Outcome.Refused.TOO_MANY_WAITING;
+            return CommandOutcome.Refused.TOO_MANY_WAITING;
         }
         waits.add(
                 parameters,
@@ -137,7 +137,7 @@ public final class EntryMatcher {
                 session,
                 transaction,
                 SpaceTime.after(context.nowMillis(), request.timeoutMillis()));
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     /**
@@ -160,7 +160,7 @@ public final class EntryMatcher {
             satisfy(wait, id);
         } else if (parameters.kind().ifExists()
                 && !store.isBlocked(wait.pattern(0), parameters.takes(), wait.transaction())) {
-            endWithoutEntry(wait, new Outcome.NothingFound());
+            endWithoutEntry(wait, new CommandOutcome.NothingFound());
         } else {
             waits.list(wait);
         }
@@ -346,7 +346,7 @@ public final class EntryMatcher {
                 if (store.isBlocked(wait.pattern(0), wait.parameters().takes(), wait.transaction())) {
                     stillBlocked.add(wait.order());
                 } else {
-                    endWithoutEntry(wait, new Outcome.NothingFound());
+                    endWithoutEntry(wait, new CommandOutcome.NothingFound());
                 }
             }
         }
@@ -385,7 +385,7 @@ public final class EntryMatcher {
     }
 
     /** Ends a blocked request with the given outcome. */
-    void end(BlockedRequest wait, Outcome outcome) {
+    void end(BlockedRequest wait, CommandOutcome outcome) {
         waits.remove(wait);
         noteTaker(wait);
         context.complete(wait, outcome);
@@ -396,7 +396,7 @@ public final class EntryMatcher {
      * is stored until it is acknowledged, because it may reach a client that has just retried the request on a new
      * connection. Without the receipt, the retry would block again and take an entry that no client waits for.
      */
-    void endWithoutEntry(BlockedRequest wait, Outcome.FixedSize outcome) {
+    void endWithoutEntry(BlockedRequest wait, CommandOutcome.FixedSize outcome) {
         waits.remove(wait);
         wait.session().storeReceipt(wait.parameters().origin().sequence(), outcome);
         context.complete(wait, outcome);
@@ -408,12 +408,12 @@ public final class EntryMatcher {
         }
     }
 
-    private void noteTaker(Session session, CompiledTemplate pattern, MatchParameters parameters) {
+    private void noteTaker(SessionState session, CompiledTemplate pattern, MatchParameters parameters) {
         pattern.type().statistics().askedBy(session.number(), context.nowMillis());
         noteQuery(session, pattern, parameters, context.nowMillis());
     }
 
-    private void noteQuery(Session session, CompiledTemplate pattern, MatchParameters parameters, long nowMillis) {
+    private void noteQuery(SessionState session, CompiledTemplate pattern, MatchParameters parameters, long nowMillis) {
         if (pattern.type().hasHistory() && session.isAttached()) {
             MatchParameters.Claims claims = parameters.claims();
             int field = claims == null ? ClaimRequest.Claim.NO_GROUPS : claims.groupField();
@@ -450,7 +450,7 @@ public final class EntryMatcher {
         List<LockOwnership> guards = wait.guards();
         waits.remove(wait);
         noteTaker(wait);
-        Outcome.Found found = delivery.deliver(wait.parameters(), wait.session(), wait.transaction(), id);
+        CommandOutcome.Found found = delivery.deliver(wait.parameters(), wait.session(), wait.transaction(), id);
         Transaction held = guards.isEmpty() ? null : transactions.get(found.transaction());
         if (held != null) {
             guards.forEach(held::guardBy);
@@ -459,7 +459,7 @@ public final class EntryMatcher {
     }
 
     /** See {@link EntryDelivery#readUnder}. */
-    void readUnder(Session session, @Nullable Transaction transaction, long id) {
+    void readUnder(SessionState session, @Nullable Transaction transaction, long id) {
         delivery.readUnder(session, transaction, id);
     }
 }

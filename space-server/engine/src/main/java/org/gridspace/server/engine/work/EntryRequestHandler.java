@@ -6,15 +6,15 @@ import static org.gridspace.server.engine.entries.RequestValidator.unknownTransa
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongLists;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.StoredVersions;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.MatchParameters;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.Refusal;
@@ -22,7 +22,7 @@ import org.gridspace.wire.OperationHandlers;
 import org.gridspace.wire.Request;
 
 /** Handles requests to write, read and take entries. */
-final class EntryRequestHandler implements OperationHandlers.Entries<Session, Outcome> {
+final class EntryRequestHandler implements OperationHandlers.Entries<SessionState, CommandOutcome> {
     private final EntryStore store;
     private final TransactionTable transactions;
     private final EntryMatcher matcher;
@@ -40,8 +40,8 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
     }
 
     @Override
-    public Outcome write(Request.Write request, Session session) {
-        Outcome.Refused refusal = validator.refusalOf(request.entry());
+    public CommandOutcome write(Request.Write request, SessionState session) {
+        CommandOutcome.Refused refusal = validator.refusalOf(request.entry());
         if (refusal != null) {
             return refusal;
         }
@@ -53,12 +53,12 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
         long expiresAt = store.table().expiresAtMillis(id);
         terminations.written(LongLists.singleton(id), transaction);
         store.table().chargeTo(context.partyOf(session), id);
-        return new Outcome.Written(id, expiresAt);
+        return new CommandOutcome.Written(id, expiresAt);
     }
 
     @Override
-    public Outcome writeBatch(Request.WriteBatch request, Session session) {
-        Outcome.Refused refusal = validator.refusalOfAll(request.entries());
+    public CommandOutcome writeBatch(Request.WriteBatch request, SessionState session) {
+        CommandOutcome.Refused refusal = validator.refusalOfAll(request.entries());
         if (refusal != null) {
             return refusal;
         }
@@ -77,11 +77,11 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
         }
         terminations.written(LongArrayList.wrap(ids), transaction);
         store.chargeTo(context.partyOf(session), ids);
-        return new Outcome.WrittenBatch(ids, expiries);
+        return new CommandOutcome.WrittenBatch(ids, expiries);
     }
 
     @Override
-    public Outcome match(Request.Match request, Session session) {
+    public CommandOutcome match(Request.Match request, SessionState session) {
         boolean holds = request.holdMillis() > 0;
         if (request.timeoutMillis() < 0
                 || request.holdMillis() < 0
@@ -91,7 +91,7 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
                     "the timeout and the lease of a held entry must not be negative, and only a take outside a transaction"
                             + " can hold an entry");
         }
-        Outcome.Refused refusal = validator.refusalOfSearch(request.template(), StoredVersions.Search.LIVING);
+        CommandOutcome.Refused refusal = validator.refusalOfSearch(request.template(), StoredVersions.Search.LIVING);
         if (refusal != null) {
             return refusal;
         }
@@ -105,13 +105,13 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
     }
 
     @Override
-    public Outcome takeBatch(Request.TakeBatch request, Session session) {
+    public CommandOutcome takeBatch(Request.TakeBatch request, SessionState session) {
         if (request.timeoutMillis() < 0 || request.maxEntries() <= 0) {
             return refused(
                     Refusal.BAD_REQUEST,
                     "a batch take must request at least one entry, and its timeout must not be negative");
         }
-        Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
+        CommandOutcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
             return refusal;
         }

@@ -5,9 +5,9 @@ import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -22,7 +22,7 @@ import org.gridspace.server.engine.session.AbandonedSessionTable;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.EventKind;
@@ -71,20 +71,20 @@ public final class EventRegistrationManager {
     }
 
     /** Creates a registration, or refuses the request if the registration limit has been reached. */
-    public Outcome register(
+    public CommandOutcome register(
             Request.Register request,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction) {
         if (grants.isFull()) {
-            return new Outcome.Refused(
+            return new CommandOutcome.Refused(
                     Refusal.LIMIT,
                     "the space has reached its limit on event registrations; cancel the leases of unused ones");
         }
         long expiresAt = SpaceTime.after(context.nowMillis(), request.leaseMillis());
         var registration = new Registration(grants.nextId(), request.kind(), patterns, session, transaction, expiresAt);
         add(registration);
-        return new Outcome.Registered(registration.id(), registration.sequenceNumber(), expiresAt);
+        return new CommandOutcome.Registered(registration.id(), registration.sequenceNumber(), expiresAt);
     }
 
     /** Adds a registration, so that entries are matched against it from now on. */
@@ -102,14 +102,14 @@ public final class EventRegistrationManager {
         forgetIfEmpty(registration.session());
     }
 
-    private void forgetIfEmpty(Session session) {
+    private void forgetIfEmpty(SessionState session) {
         if (!grants.hasAny(session)) {
             absent.remove(session);
         }
     }
 
     /** Stores the listener of a registration, so that the space can call it directly after the session has ended. */
-    public Outcome deliverDirectly(Request.DeliverDirectly request, Session session) {
+    public CommandOutcome deliverDirectly(Request.DeliverDirectly request, SessionState session) {
         Registration registration = grants.get(request.registration());
         if (registration == null || registration.session() != session) {
             return RequestValidator.unknownLease();
@@ -118,14 +118,14 @@ public final class EventRegistrationManager {
                 new Completions.Adoption(registration.id(), request.peer(), request.listener(), request.handback());
         registration.setAdoption(adoption);
         context.adopt(adoption);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /**
      * Records the successor session that will call the listener of a registration. If the command names no session,
      * none could be found.
      */
-    public Outcome adopted(ServiceCommand.Adopted command, SessionTable sessions) {
+    public CommandOutcome adopted(ServiceCommand.Adopted command, SessionTable sessions) {
         Registration registration = grants.get(command.registration());
         if (registration == null || registration.adoption() == null) {
             return RequestValidator.unknownLease();
@@ -134,7 +134,7 @@ public final class EventRegistrationManager {
         if (sessions.get(registration.session().number()) == null) {
             sessionEnded(registration, sessions);
         }
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /** Emits the adoption request again for every listener that the space is to call itself. */
@@ -155,7 +155,7 @@ public final class EventRegistrationManager {
      * @param closed whether the client closed the session; if not, the other registrations without a transaction also
      *     remain active (from feature level 2 on)
      */
-    void endOf(Session session, SessionTable sessions, boolean closed) {
+    void endOf(SessionState session, SessionTable sessions, boolean closed) {
         boolean outlived = !closed && context.level() >= 2;
         for (long id : grants.of(session)) {
             Registration registration = grants.get(id);
@@ -170,8 +170,8 @@ public final class EventRegistrationManager {
 
     /** Keeps a registration active for a limited time after its session has ended. */
     private void abandon(Registration registration) {
-        Session session = registration.session();
-        Session earlierWithSameId = absent.get(session.id());
+        SessionState session = registration.session();
+        SessionState earlierWithSameId = absent.get(session.id());
         if (earlierWithSameId != null
                 && earlierWithSameId != session) { // the earlier session's registrations can no longer be inherited
             for (long id : grants.of(earlierWithSameId)) {
@@ -187,12 +187,12 @@ public final class EventRegistrationManager {
             return; // its events stay in the old session until a successor is known
         }
         SessionId name = registration.successor();
-        Session successor = name == null ? null : sessions.get(name);
+        SessionState successor = name == null ? null : sessions.get(name);
         if (successor == null) {
             endWithoutSuccessor(registration, name != null);
             return;
         }
-        Session before = registration.session();
+        SessionState before = registration.session();
         transfer(registration, successor);
         before.events().forEach(event -> {
             if (event.registration() == registration.id()) {
@@ -212,8 +212,8 @@ public final class EventRegistrationManager {
         }
     }
 
-    private void transfer(Registration registration, Session successor) {
-        Session before = registration.session();
+    private void transfer(Registration registration, SessionState successor) {
+        SessionState before = registration.session();
         grants.transfer(registration, successor);
         forgetIfEmpty(before);
     }
@@ -222,16 +222,16 @@ public final class EventRegistrationManager {
      * Transfers the registrations and queued events of a client's earlier session to its new session. Registrations
      * that belong to a transaction are not transferred.
      */
-    public Outcome inherit(Request.InheritRegistrations request, Session successor, SessionTable sessions) {
+    public CommandOutcome inherit(Request.InheritRegistrations request, SessionState successor, SessionTable sessions) {
         if (context.level() < 2) {
-            return new Outcome.Refused(
+            return new CommandOutcome.Refused(
                     Refusal.BAD_REQUEST,
                     "the space cannot transfer event registrations to a new session at its current feature level; upgrade"
                             + " all hosts of the space");
         }
         var earlier = new SessionId(request.idHigh(), request.idLow());
-        Session open = sessions.get(earlier);
-        Session from = open == null ? absent.get(earlier) : open;
+        SessionState open = sessions.get(earlier);
+        SessionState from = open == null ? absent.get(earlier) : open;
         var inherited = new LongRBTreeSet();
         if (from != null && from != successor) {
             from.events().acknowledge(request.eventsArrived());
@@ -244,10 +244,10 @@ public final class EventRegistrationManager {
             }
             from.events().removeOf(inherited).forEach(event -> postAgain(successor, event));
         }
-        return new Outcome.Inherited(inherited.toLongArray());
+        return new CommandOutcome.Inherited(inherited.toLongArray());
     }
 
-    private void postAgain(Session successor, Completions.Event event) {
+    private void postAgain(SessionState successor, Completions.Event event) {
         post(
                 successor,
                 new Completions.Event(
@@ -331,7 +331,7 @@ public final class EventRegistrationManager {
     }
 
     private void sendEvent(Registration registration, long id, AvailabilityCause cause) {
-        Session session = registration.session();
+        SessionState session = registration.session();
         FoundEntry entry = registration.kind() == EventKind.WRITTEN ? null : store.found(id);
         if (entry != null) {
             store.typeOf(id).statistics().list();
@@ -346,7 +346,7 @@ public final class EventRegistrationManager {
         post(session, event);
     }
 
-    private void post(Session session, Completions.Event event) {
+    private void post(SessionState session, Completions.Event event) {
         session.events().add(event);
         if (session.isAttached()) {
             context.emitEvent(event);

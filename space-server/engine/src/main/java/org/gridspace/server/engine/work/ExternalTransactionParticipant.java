@@ -4,14 +4,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.ExternalTransaction;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.Refusal;
@@ -53,17 +53,17 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
         this.polling = polling;
     }
 
-    Outcome enlist(Request.Enlist request, Session session) {
+    CommandOutcome enlist(Request.Enlist request, SessionState session) {
         var form = new ExternalTransaction.SerializedForm(request.manager(), request.id());
         Transaction known = transactions.get(form);
         if (known != null) {
             return enlisted(known, session.originOf(request), session);
         }
         if (!transactions.isFree(request.transaction())) {
-            return Outcome.Refused.TRANSACTION_ID_UNAVAILABLE;
+            return CommandOutcome.Refused.TRANSACTION_ID_UNAVAILABLE;
         }
         if (transactions.isFull()) {
-            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
+            return CommandOutcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         var part = new ExternalTransaction(form);
         Transaction transaction = transactions.enlist(
@@ -72,17 +72,17 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
         return answers.defer(session, session.originOf(request), part.joiners());
     }
 
-    private Outcome enlisted(Transaction known, Command.Origin origin, Session session) {
+    private CommandOutcome enlisted(Transaction known, Command.Origin origin, SessionState session) {
         if (known.state() == Transaction.State.JOINING) {
             return answers.defer(session, origin, part(known).joiners());
         }
         return enlisted(known);
     }
 
-    private static Outcome enlisted(Transaction known) {
+    private static CommandOutcome enlisted(Transaction known) {
         return known.isActive()
-                ? new Outcome.Enlisted(known.id())
-                : new Outcome.Refused(Refusal.UNKNOWN_TRANSACTION, "the transaction is no longer active");
+                ? new CommandOutcome.Enlisted(known.id())
+                : new CommandOutcome.Refused(Refusal.UNKNOWN_TRANSACTION, "the transaction is no longer active");
     }
 
     void identified(TwoPhaseCommitCommand.ManagerIs found) {
@@ -120,11 +120,11 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
         if (transaction != null && part(transaction).name() != null) {
             transaction.enter(Transaction.State.ACTIVE);
             scheduleNextPoll(transaction);
-            answers.answerAll(part(transaction).joiners(), new Outcome.Enlisted(id));
+            answers.answerAll(part(transaction).joiners(), new CommandOutcome.Enlisted(id));
         }
     }
 
-    Outcome prepare(TwoPhaseCommitCommand.PrepareForeign request) {
+    CommandOutcome prepare(TwoPhaseCommitCommand.PrepareForeign request) {
         Transaction transaction =
                 transactions.get(new ExternalTransaction.CanonicalName(request.manager(), request.id()));
         if (transaction == null) {
@@ -132,15 +132,15 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
         }
         if (transaction.state() == Transaction.State.JOINING) { // no request has used the transaction yet
             failJoin(transaction, Refusal.UNKNOWN_TRANSACTION, "the transaction ended");
-            return new Outcome.Promised(TwoPhaseCommitCommand.Vote.NOT_CHANGED);
+            return new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.NOT_CHANGED);
         }
         if (!transaction.hasChanges()) {
             terminations.commit(transaction, List.of());
-            return new Outcome.Promised(TwoPhaseCommitCommand.Vote.NOT_CHANGED);
+            return new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.NOT_CHANGED);
         }
         if (request.commit()) {
             terminations.commit(transaction, List.of());
-            return new Outcome.Promised(TwoPhaseCommitCommand.Vote.COMMITTED);
+            return new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.COMMITTED);
         }
         if (transaction.isActive()) {
             terminations.endUse(transaction);
@@ -148,10 +148,10 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
             part(transaction).resetBackoff();
             scheduleNextPoll(transaction);
         }
-        return new Outcome.Promised(TwoPhaseCommitCommand.Vote.PREPARED);
+        return new CommandOutcome.Promised(TwoPhaseCommitCommand.Vote.PREPARED);
     }
 
-    Outcome end(TwoPhaseCommitCommand.EndForeign request) {
+    CommandOutcome end(TwoPhaseCommitCommand.EndForeign request) {
         Transaction transaction =
                 transactions.get(new ExternalTransaction.CanonicalName(request.manager(), request.id()));
         if (transaction == null || request.commit() && transaction.state() != Transaction.State.PREPARED) {
@@ -162,7 +162,7 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
         } else {
             abort(transaction);
         }
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /** Aborts the transaction unless the space has already promised to commit it. */
@@ -289,7 +289,7 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
     /** Removes a transaction that cannot be joined, and refuses the requests that wait for the join. */
     private void failJoin(Transaction transaction, Refusal reason, String detail) {
         transactions.remove(transaction);
-        answers.answerAll(part(transaction).joiners(), new Outcome.Refused(reason, detail));
+        answers.answerAll(part(transaction).joiners(), new CommandOutcome.Refused(reason, detail));
     }
 
     private static TransactionEffect join(long id, ExternalTransaction part, ExternalTransaction.CanonicalName name) {
@@ -317,8 +317,8 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
         return part;
     }
 
-    private static Outcome unknown() {
-        return new Outcome.Refused(
+    private static CommandOutcome unknown() {
+        return new CommandOutcome.Refused(
                 Refusal.UNKNOWN_TRANSACTION, "the space has not joined this transaction, or has already finished it");
     }
 }

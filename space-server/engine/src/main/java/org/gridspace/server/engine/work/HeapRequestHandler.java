@@ -5,15 +5,15 @@ import static org.gridspace.server.engine.entries.RequestValidator.refused;
 
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.heap.NodeReadBuffer;
 import org.gridspace.server.engine.session.ApplyContext;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapLimits;
@@ -28,7 +28,7 @@ import org.gridspace.wire.OperationHandlers;
  * Handles requests that read and change shared objects and use their monitors. See {@code docs/internals/heaps.md}.
  * Confined to the engine thread.
  */
-final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outcome> {
+final class HeapRequestHandler implements OperationHandlers.Heaps<SessionState, CommandOutcome> {
     private static final String TOO_MANY =
             "the space has reached its combined limit of 10,000 names in use and jobs with shared objects; a name"
                     + " is released one minute after its last use, unless it is kept or has contents";
@@ -48,7 +48,7 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
     }
 
     @Override
-    public Outcome sync(HeapRequest.Sync request, Session session) {
+    public CommandOutcome sync(HeapRequest.Sync request, SessionState session) {
         HeapStep step = request.step();
         if (context.level() < 2) {
             return levelTooLow();
@@ -58,20 +58,20 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
                     "the space does not support garbage collection of shared objects at its current feature level; upgrade"
                             + " all hosts of the space");
         }
-        SharedHeap known = heaps.get(step.heap());
+        HeapState known = heaps.get(step.heap());
         if (known == null && (step.leaseMillis() <= 0 || step.epoch() > 0)) {
             return SharedHeapTable
                     .unknown(); // a client that knew the heap must learn that it has ended, not get a new, empty one
         }
-        SharedHeap heap = known == null ? heaps.empty(step.heap(), "") : known;
+        HeapState heap = known == null ? heaps.empty(step.heap(), "") : known;
         var checks = new HeapStepValidator(heap, session, step);
-        Outcome.Refused refusal = checks.refusal();
+        CommandOutcome.Refused refusal = checks.refusal();
         if (refusal == null && known == null && heaps.size() >= SharedHeapTable.MAX_HEAPS) {
             refusal = refused(Refusal.LIMIT, TOO_MANY);
         }
         boolean waits = request.timeoutMillis() > 0;
         if (refusal == null && waits && locks.waitCount() >= maxWaits) {
-            refusal = Outcome.Refused.TOO_MANY_WAITING;
+            refusal = CommandOutcome.Refused.TOO_MANY_WAITING;
         }
         if (refusal != null) {
             return refusal;
@@ -83,13 +83,13 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
         return perform(heap, request, session, checks.kept());
     }
 
-    private void extendLease(SharedHeap heap, long leaseMillis) {
+    private void extendLease(HeapState heap, long leaseMillis) {
         if (leaseMillis > 0) {
             heaps.extendLease(heap, Math.min(leaseMillis, HeapLimits.LONGEST_LEASE_MILLIS));
         }
     }
 
-    private Outcome perform(SharedHeap heap, HeapRequest.Sync request, Session session, List<Long> kept) {
+    private CommandOutcome perform(HeapState heap, HeapRequest.Sync request, SessionState session, List<Long> kept) {
         HeapStep step = request.step();
         long holder = HeapWaitParameters.holderOf(step, session);
         long dueMillis = heap.collector().dueMillis();
@@ -119,21 +119,21 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
             LockOwnership hold = session.monitors().get(await.monitor().token());
             locks.add(hold.lock(), request, session, SharedHeapTable.SIGNAL, demand);
             locks.end(hold);
-            return new Outcome.Blocked();
+            return new CommandOutcome.Blocked();
         } else if (then instanceof HeapStep.Watch watch) {
             return watch(heap, request, session, watch);
         } else if (then instanceof HeapStep.End && heap.name().isEmpty()) {
-            Outcome last = answer(heap, session, step, 0, false);
+            CommandOutcome last = answer(heap, session, step, 0, false);
             heaps.end(heap);
             return last;
         }
         return answer(heap, session, step, 0, false);
     }
 
-    private Outcome enter(
-            SharedHeap heap, HeapRequest.Sync request, Session session, HeapStep.Enter enter, List<Long> kept) {
+    private CommandOutcome enter(
+            HeapState heap, HeapRequest.Sync request, SessionState session, HeapStep.Enter enter, List<Long> kept) {
         HeapStep step = request.step();
-        NamedLock monitor = heap.monitors().getOrCreate(SharedHeap.nameOf(enter.node()));
+        NamedLock monitor = heap.monitors().getOrCreate(HeapState.nameOf(enter.node()));
         if (monitor.isFree() && monitor.waitQueue().firstActive() == null) {
             return answer(
                     heap,
@@ -145,10 +145,10 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
             return answer(heap, session, step, 0, false);
         }
         locks.add(monitor, request, session, null, HeapWaitParameters.of(step, session, kept, null));
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
-    private Outcome watch(SharedHeap heap, HeapRequest.Sync request, Session session, HeapStep.Watch watch) {
+    private CommandOutcome watch(HeapState heap, HeapRequest.Sync request, SessionState session, HeapStep.Watch watch) {
         HeapStep step = request.step();
         var news = new HeapWaitParameters.Watch(watch.changes(), new LongOpenHashSet(watch.known()));
         var demand = HeapWaitParameters.of(step, session, List.of(), news);
@@ -156,14 +156,15 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
             return answer(heap, session, step, 0, false);
         }
         locks.add(heap.getOrCreateWatchers(session.number()), request, session, null, demand);
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     /**
      * Builds the reply to a step, and records for the garbage collector which version of the heap the process now
      * knows.
      */
-    private Outcome.Synced answer(SharedHeap heap, Session session, HeapStep step, long token, boolean signalled) {
+    private CommandOutcome.Synced answer(
+            HeapState heap, SessionState session, HeapStep step, long token, boolean signalled) {
         HeapNews news = HeapUpdateBuilder.of(heap, session, step, token, signalled);
         heap.collector()
                 .recordReply(
@@ -171,24 +172,24 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
                         session.number(),
                         heap.epoch(),
                         context.nowMillis());
-        return new Outcome.Synced(news);
+        return new CommandOutcome.Synced(news);
     }
 
     /**
      * Answers a retry of a step that was already applied. The reply has the original fencing token and the current heap
      * updates.
      */
-    Outcome replyToRetry(HeapRequest.Sync request, Outcome.LockGranted receipt, Session session) {
-        SharedHeap heap = heaps.get(request.step().heap());
+    CommandOutcome replyToRetry(HeapRequest.Sync request, CommandOutcome.LockGranted receipt, SessionState session) {
+        HeapState heap = heaps.get(request.step().heap());
         return heap == null
                 ? SharedHeapTable.unknown()
                 : answer(heap, session, request.step(), receipt.token(), receipt.signalled());
     }
 
     @Override
-    public Outcome readHeap(HeapRequest.ReadHeap request, Session session) {
+    public CommandOutcome readHeap(HeapRequest.ReadHeap request, SessionState session) {
         HeapReading reading = request.reading();
-        SharedHeap heap = heaps.get(reading.heap());
+        HeapState heap = heaps.get(reading.heap());
         if (heap == null) {
             return SharedHeapTable.unknown();
         }
@@ -196,7 +197,7 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
     }
 
     /** Returns the requested range of a node's content. */
-    static Outcome read(SharedHeap heap, HeapReading reading) {
+    static CommandOutcome read(HeapState heap, HeapReading reading) {
         HeapNode node = heap.nodes().get(reading.node());
         if (node == null) {
             return refused(Refusal.UNKNOWN_NODE, "the shared object or array does not exist or has been removed");
@@ -209,11 +210,12 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
         }
         var content = new NodeReadBuffer(reading.since(), HeapLimits.SEGMENT_BYTES);
         int next = node.gather(reading.from(), content);
-        return new Outcome.HeapRead(new HeapStretch(node.kind(), node.type(), node.length(), next, content.parts()));
+        return new CommandOutcome.HeapRead(
+                new HeapStretch(node.kind(), node.type(), node.length(), next, content.parts()));
     }
 
     @Override
-    public Outcome findHeap(HeapRequest.FindHeap request, Session session) {
+    public CommandOutcome findHeap(HeapRequest.FindHeap request, SessionState session) {
         if (context.level() < 2) {
             return levelTooLow();
         } else if (request.leaseMillis() <= 0) {
@@ -222,10 +224,10 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
             return refused(
                     Refusal.BAD_REQUEST, "the name of a shared heap must have 1 to " + HeapLimits.NAME + " characters");
         }
-        SharedHeap known = heaps.named(request.name());
+        HeapState known = heaps.named(request.name());
         if (known != null) {
             extendLease(known, request.leaseMillis());
-            return new Outcome.HeapIs(known.id());
+            return new CommandOutcome.HeapIs(known.id());
         } else if (heaps.get(request.proposed()) != null) {
             return refused(Refusal.BAD_REQUEST, "the ID that was proposed for a new shared heap is already in use");
         } else if (heaps.size() >= SharedHeapTable.MAX_HEAPS) {
@@ -236,32 +238,32 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
                     "a space has room for 5,000 named maps, queues and atomic values, which stay while they hold something;"
                             + " remove unused ones with grid.remove, or use objects without a name");
         }
-        SharedHeap heap = heaps.empty(request.proposed(), request.name());
+        HeapState heap = heaps.empty(request.proposed(), request.name());
         extendLease(heap, request.leaseMillis());
         heaps.add(heap);
-        return new Outcome.HeapIs(heap.id());
+        return new CommandOutcome.HeapIs(heap.id());
     }
 
     @Override
-    public Outcome renewHeap(HeapRequest.RenewHeap request, Session session) {
+    public CommandOutcome renewHeap(HeapRequest.RenewHeap request, SessionState session) {
         if (context.level() < HeapRequest.RenewHeap.SINCE) {
             return refused(Refusal.BAD_REQUEST, "the space cannot keep or remove named objects yet");
         }
-        SharedHeap heap = heaps.get(request.heap());
+        HeapState heap = heaps.get(request.heap());
         if (heap == null || heap.name().isEmpty()) {
             return SharedHeapTable.unknown();
         } else if (request.leaseMillis() == HeapRequest.RenewHeap.REMOVE) {
             heaps.end(heap);
-            return new Outcome.Granted(context.nowMillis());
+            return new CommandOutcome.Granted(context.nowMillis());
         } else if (request.leaseMillis() != HeapRequest.RenewHeap.KEEP) {
             extendLease(heap, request.leaseMillis());
         } else if (!heaps.keep(heap)) {
             return refused(Refusal.LIMIT, "a space can keep 5,000 named objects; remove one of them first");
         }
-        return new Outcome.Granted(heap.expiresAtMillis());
+        return new CommandOutcome.Granted(heap.expiresAtMillis());
     }
 
-    private static Outcome.Refused levelTooLow() {
+    private static CommandOutcome.Refused levelTooLow() {
         return refused(
                 Refusal.BAD_REQUEST,
                 "the space does not support shared objects at its current feature level; upgrade all hosts of the space");

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.heap.HeapNodeTable;
 import org.gridspace.server.engine.session.BlockedLockRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapLimits;
@@ -29,25 +29,25 @@ import org.jspecify.annotations.Nullable;
 final class HeapStepValidator {
     private static final int MAX_NAMES_IN_MESSAGE = 10;
 
-    private final SharedHeap heap;
-    private final Session session;
+    private final HeapState heap;
+    private final SessionState session;
     private final HeapStep step;
     private final LongOpenHashSet released = new LongOpenHashSet();
 
-    HeapStepValidator(SharedHeap heap, Session session, HeapStep step) {
+    HeapStepValidator(HeapState heap, SessionState session, HeapStep step) {
         this.heap = heap;
         this.session = session;
         this.step = step;
     }
 
     /** Returns the reason why the step cannot be applied, or null if it can. */
-    Outcome.@Nullable Refused refusal() {
+    CommandOutcome.@Nullable Refused refusal() {
         if (!isWellFormed()) {
             return refused(
                     Refusal.BAD_REQUEST,
                     "the request for shared objects has too many items, an invalid timeout or an invalid holder ID");
         }
-        Outcome.Refused lost = lost();
+        CommandOutcome.Refused lost = lost();
         if (lost != null) {
             return lost;
         }
@@ -88,7 +88,7 @@ final class HeapStepValidator {
     }
 
     /** Returns a refusal if the session no longer owns a monitor that the step relies on, and null otherwise. */
-    private Outcome.@Nullable Refused lost() {
+    private CommandOutcome.@Nullable Refused lost() {
         var held = new LongOpenHashSet(step.held());
         for (long token : step.held()) { // may include monitors of other heaps
             if (session.monitors().get(token) == null) {
@@ -119,10 +119,10 @@ final class HeapStepValidator {
 
     private boolean isHeld(HeapStep.Monitor monitor) {
         LockOwnership hold = session.monitors().get(monitor.token());
-        return hold != null && hold.lock().names().heap() == heap && SharedHeap.nodeOf(hold.lock()) == monitor.node();
+        return hold != null && hold.lock().names().heap() == heap && HeapState.nodeOf(hold.lock()) == monitor.node();
     }
 
-    private static Outcome.Refused lost(long token) {
+    private static CommandOutcome.Refused lost(long token) {
         return refused(
                 Refusal.LOCK_LOST, "the monitor of a shared object is no longer held with fencing token " + token);
     }
@@ -134,7 +134,7 @@ final class HeapStepValidator {
         return List.copyOf(kept);
     }
 
-    private Outcome.@Nullable Refused refusalToWait() {
+    private CommandOutcome.@Nullable Refused refusalToWait() {
         if (!(step.then() instanceof HeapStep.Enter enter)) {
             return null;
         }
@@ -152,7 +152,7 @@ final class HeapStepValidator {
      * the monitor to its owner, to the monitor that this owner waits for, and so on. An owner that does not wait
      * indefinitely ends the chain.
      */
-    private Outcome.@Nullable Refused refusalOfDeadlock(@Nullable NamedLock wanted) {
+    private CommandOutcome.@Nullable Refused refusalOfDeadlock(@Nullable NamedLock wanted) {
         var kept = new LongOpenHashSet(kept());
         var seen = new LinkedHashSet<NamedLock>();
         NamedLock next = wanted;
@@ -181,9 +181,9 @@ final class HeapStepValidator {
     private static String names(Set<NamedLock> monitors) {
         var names = new LinkedHashSet<String>();
         for (NamedLock monitor : monitors) {
-            SharedHeap monitorHeap = monitor.names().heap();
+            HeapState monitorHeap = monitor.names().heap();
             if (monitorHeap != null && names.size() < MAX_NAMES_IN_MESSAGE) {
-                HeapNode node = monitorHeap.nodes().get(SharedHeap.nodeOf(monitor));
+                HeapNode node = monitorHeap.nodes().get(HeapState.nodeOf(monitor));
                 names.add(
                         node == null ? "the new " + monitorHeap.name() : SharedClassDescriptor.className(node.type()));
             }

@@ -7,10 +7,10 @@ import org.gridspace.server.engine.heap.HeapNode;
 import org.gridspace.server.engine.heap.HeapNodeTable;
 import org.gridspace.server.engine.heap.NodeReadBuffer;
 import org.gridspace.server.engine.session.BlockedLockRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockOwnership;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.heap.HeapGcAction;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
@@ -27,15 +27,15 @@ final class HeapUpdateBuilder {
      */
     private static final int SCAN_BUDGET_FACTOR = 16;
 
-    private final SharedHeap heap;
-    private final Session session;
+    private final HeapState heap;
+    private final SessionState session;
     private final long epoch;
     private final List<HeapNews.Node> nodes = new ArrayList<>();
     private final LongOpenHashSet included = new LongOpenHashSet();
 
     private long scanBudget;
 
-    private HeapUpdateBuilder(SharedHeap heap, Session session, long epoch) {
+    private HeapUpdateBuilder(HeapState heap, SessionState session, long epoch) {
         this.heap = heap;
         this.session = session;
         this.epoch = epoch;
@@ -43,12 +43,12 @@ final class HeapUpdateBuilder {
 
     /** Builds the update for a step that was blocked. */
     static HeapNews of(
-            SharedHeap heap, BlockedLockRequest wait, HeapWaitParameters demand, long token, boolean signalled) {
+            HeapState heap, BlockedLockRequest wait, HeapWaitParameters demand, long token, boolean signalled) {
         return new HeapUpdateBuilder(heap, wait.session(), demand.epoch()).news(demand, 0, false, token, signalled);
     }
 
     /** Builds the update for a step that did not block. */
-    static HeapNews of(SharedHeap heap, Session session, HeapStep step, long token, boolean signalled) {
+    static HeapNews of(HeapState heap, SessionState session, HeapStep step, long token, boolean signalled) {
         return new HeapUpdateBuilder(heap, session, step.epoch())
                 .news(
                         HeapWaitParameters.of(step, session, List.of(), null),
@@ -145,14 +145,14 @@ final class HeapUpdateBuilder {
         var recalls = new ArrayList<HeapStep.Monitor>();
         for (LockOwnership hold : session.recalls().values()) {
             if (hold.lock().names().heap() == heap) {
-                recalls.add(new HeapStep.Monitor(SharedHeap.nodeOf(hold.lock()), hold.token()));
+                recalls.add(new HeapStep.Monitor(HeapState.nodeOf(hold.lock()), hold.token()));
             }
         }
         return recalls;
     }
 
     /** Returns whether an update that a blocked step waits for is available. */
-    static boolean hasUpdate(SharedHeap heap, Session session, HeapWaitParameters demand) {
+    static boolean hasUpdate(HeapState heap, SessionState session, HeapWaitParameters demand) {
         HeapWaitParameters.Watch watch = demand.watch();
         if (watch == null) {
             return false;

@@ -10,7 +10,7 @@ import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.session.ApplyContext;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +67,11 @@ public final class HistoryRecorder {
     }
 
     /** Sets the session whose command is being applied, or null while the space acts by itself. */
-    public void actAs(@Nullable Session session) {
+    public void actAs(@Nullable SessionState session) {
         actor = session == null ? 0 : clientOf(session);
     }
 
-    private static long clientOf(Session session) {
+    private static long clientOf(SessionState session) {
         return session.scope() == null ? session.number() : Story.TASK;
     }
 
@@ -81,7 +81,7 @@ public final class HistoryRecorder {
     }
 
     /** Records an event of a session whose request may have been blocked, and so need not be the current command. */
-    void record(Story.Kind kind, long id, @Nullable Transaction transaction, Session session) {
+    void record(Story.Kind kind, long id, @Nullable Transaction transaction, SessionState session) {
         append(kind, id, clientOf(session), transaction, 0, "");
     }
 
@@ -117,7 +117,7 @@ public final class HistoryRecorder {
     }
 
     /** Records the name of an ended session after its events, so that the ring keeps the name as long as these. */
-    void ended(Session session) {
+    void ended(SessionState session) {
         long client = session.number();
         actor = actor == client ? 0 : actor;
         String name = mentioned.remove(client) ? nameOf(client) : "";

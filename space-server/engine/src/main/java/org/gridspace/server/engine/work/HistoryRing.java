@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.insight.Cell;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Story;
 import org.jspecify.annotations.Nullable;
 
@@ -222,14 +222,17 @@ public final class HistoryRing {
         }
 
         /** Returns the fields of a removal. */
-        public List<Cell> cells(int count) {
-            var cells = new ArrayList<Cell>(count);
+        public List<FieldPreview> cells(int count) {
+            var cells = new ArrayList<FieldPreview>(count);
             byte[] bytes = current.array();
             for (int i = at + HEADER_BYTES; i < nextAt; ) {
                 int start = PackedFields.valueStart(bytes, i);
                 int end = PackedFields.next(bytes, i);
                 i = start < 0 ? end : Math.min(end, start + keptBytes(count));
-                cells.add(start < 0 ? Cell.NULL : Cell.of(end - start, Arrays.copyOfRange(bytes, start, i)));
+                cells.add(
+                        start < 0
+                                ? FieldPreview.NULL
+                                : FieldPreview.of(end - start, Arrays.copyOfRange(bytes, start, i)));
             }
             return cells;
         }

@@ -10,7 +10,7 @@ import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.BlockedRequestTable;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
@@ -58,7 +58,7 @@ public final class LeaderTermHandler {
     public void begin(ServiceCommand.BeginTerm term) {
         context.beginTerm();
         scopes.key(term.secret());
-        for (Session session : sessions.all()) {
+        for (SessionState session : sessions.all()) {
             detach(session, session.attachment());
             session.renew(context.nowMillis());
         }
@@ -77,7 +77,7 @@ public final class LeaderTermHandler {
      * Detaches a session, unless its client has already attached again. The session's blocked requests keep their queue
      * positions but match nothing until the client reconnects and retries them.
      */
-    public void detach(Session session, long attachment) {
+    public void detach(SessionState session, long attachment) {
         if (session.attachment() != attachment) {
             return; // another connection has attached in the meantime
         }
@@ -101,7 +101,7 @@ public final class LeaderTermHandler {
         boolean changesMatching =
                 context.level() < EnumValues.MATCHED_BY_NAME_SINCE && level >= EnumValues.MATCHED_BY_NAME_SINCE;
         context.level(Math.max(context.level(), level));
-        for (Session session : sessions.all()) {
+        for (SessionState session : sessions.all()) {
             if (!session.isAttached()) {
                 takes.hold(session);
             }

@@ -4,8 +4,8 @@ import static org.gridspace.server.engine.entries.RequestValidator.badLease;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownLease;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
@@ -15,7 +15,7 @@ import org.gridspace.server.engine.session.LeasedQuery;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.wire.OperationHandlers;
@@ -26,7 +26,7 @@ import org.gridspace.wire.Request;
  * Handles requests to renew and cancel the leases of entries, transactions, registrations and match sets. Confined to
  * the engine thread.
  */
-final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Outcome> {
+final class LeaseRequestHandler implements OperationHandlers.Leases<SessionState, CommandOutcome> {
     private final EntryStore store;
     private final TransactionTable transactions;
     private final EventRegistrationManager registrations;
@@ -46,7 +46,7 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
     }
 
     @Override
-    public Outcome renewLease(Request.RenewLease request, Session session) {
+    public CommandOutcome renewLease(Request.RenewLease request, SessionState session) {
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
@@ -59,29 +59,29 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
     }
 
     @Override
-    public Outcome renewTransactions(RenewTransactions request, Session session) {
-        Outcome outcome = new Outcome.Done();
+    public CommandOutcome renewTransactions(RenewTransactions request, SessionState session) {
+        CommandOutcome outcome = new CommandOutcome.Done();
         for (RenewTransactions.Renewal renewal : request.renewals()) {
-            Outcome renewed = renewal.leaseMillis() <= 0
+            CommandOutcome renewed = renewal.leaseMillis() <= 0
                     ? badLease()
                     : renewTransaction(renewal.transaction(), renewal.leaseMillis(), session);
-            if (renewed instanceof Outcome.Refused && outcome instanceof Outcome.Done) {
+            if (renewed instanceof CommandOutcome.Refused && outcome instanceof CommandOutcome.Done) {
                 outcome = renewed;
             }
         }
         return outcome;
     }
 
-    private <G extends LeasedQuery> Outcome renewGrant(LeasedQueryTable<G> grants, Request.RenewLease request) {
+    private <G extends LeasedQuery> CommandOutcome renewGrant(LeasedQueryTable<G> grants, Request.RenewLease request) {
         G grant = grants.get(request.id());
         if (grant == null) {
             return unknownLease();
         }
         grants.renew(grant, request.leaseMillis(), context.nowMillis());
-        return new Outcome.Granted(grant.endsAtMillis());
+        return new CommandOutcome.Granted(grant.endsAtMillis());
     }
 
-    private Outcome renewEntry(long id, long leaseMillis) {
+    private CommandOutcome renewEntry(long id, long leaseMillis) {
         if (!store.table().contains(id) || isToken(id)) {
             return unknownLease();
         }
@@ -90,10 +90,10 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
                 row.isDelayed() && row.reason().isEmpty() && context.level() >= FeatureLevel.WAITING_ENTRIES;
         long expiresAt = SpaceTime.after(startsLater ? row.dueMillis() : context.nowMillis(), leaseMillis);
         store.renew(id, expiresAt);
-        return new Outcome.Granted(expiresAt);
+        return new CommandOutcome.Granted(expiresAt);
     }
 
-    private Outcome renewTransaction(long id, long leaseMillis, Session session) {
+    private CommandOutcome renewTransaction(long id, long leaseMillis, SessionState session) {
         Transaction transaction = transactions.get(session, id);
         if (transaction == null) {
             return unknownTransaction(id);
@@ -102,11 +102,11 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
             return unknownLease();
         }
         transactions.renew(transaction, leaseMillis, context.nowMillis());
-        return new Outcome.Granted(transaction.expiresAtMillis());
+        return new CommandOutcome.Granted(transaction.expiresAtMillis());
     }
 
     @Override
-    public Outcome cancelLease(Request.CancelLease request, Session session) {
+    public CommandOutcome cancelLease(Request.CancelLease request, SessionState session) {
         return switch (request.kind()) {
             case ENTRY -> cancelEntry(request.id());
             case TRANSACTION -> transactionHandler.abort(request.id(), session);
@@ -115,30 +115,30 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
         };
     }
 
-    private Outcome cancelRegistration(long id) {
+    private CommandOutcome cancelRegistration(long id) {
         Registration registration = registrations.grants().get(id);
         if (registration == null) {
             return unknownLease();
         }
         registrations.end(registration);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
-    private Outcome cancelContents(long id) {
+    private CommandOutcome cancelContents(long id) {
         MatchSet set = matchSets.grants().get(id);
         if (set == null) {
             return unknownLease();
         }
         matchSets.end(set);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
-    private Outcome cancelEntry(long id) {
+    private CommandOutcome cancelEntry(long id) {
         if (!store.table().contains(id) || isToken(id)) {
             return unknownLease();
         }
         terminations.removeEntry(id);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /**

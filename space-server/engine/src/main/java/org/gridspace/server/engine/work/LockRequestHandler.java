@@ -5,7 +5,7 @@ import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import it.unimi.dsi.fastutil.longs.LongLists;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -13,13 +13,13 @@ import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
 import org.gridspace.server.engine.session.BlockedRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockNamespace;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.LockTokenEntries;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.NewEntry;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * undoes the unfinished operations that the owner's fencing token guarded, and grants the lock to the next waiting
  * request. See {@code docs/internals/locks.md}. Confined to the engine thread.
  */
-public final class LockRequestHandler implements OperationHandlers.Locks<Session, Outcome> {
+public final class LockRequestHandler implements OperationHandlers.Locks<SessionState, CommandOutcome> {
     /** Maximum number of locks of unscoped sessions that can be owned or waited for at the same time. */
     static final int MAX_LOCKS = 100_000;
 
@@ -62,7 +62,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
     }
 
     @Override
-    public Outcome acquireLock(Request.AcquireLock request, Session session) {
+    public CommandOutcome acquireLock(Request.AcquireLock request, SessionState session) {
         if (request.timeoutMillis() < 0 || !isName(request.lock())) {
             return refused(
                     Refusal.BAD_REQUEST,
@@ -70,7 +70,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
                             + " characters, and the timeout must not be negative");
         }
         if (session.scope() == null && types.define(LockTokenEntries.TYPE) == null) {
-            return Outcome.Refused.TOO_MANY_TYPES;
+            return CommandOutcome.Refused.TOO_MANY_TYPES;
         }
         LockNamespace names = locks.of(session);
         NamedLock known = names.get(request.lock());
@@ -82,27 +82,27 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
             return grant(names.getOrCreate(request.lock()), session, false);
         }
         if (request.timeoutMillis() == 0) {
-            return new Outcome.NothingFound();
+            return new CommandOutcome.NothingFound();
         }
         if (locks.waitCount() >= maxWaits) {
-            return Outcome.Refused.TOO_MANY_WAITING;
+            return CommandOutcome.Refused.TOO_MANY_WAITING;
         }
         locks.add(known, request, session, null);
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     @Override
-    public Outcome releaseLock(Request.ReleaseLock request, Session session) {
+    public CommandOutcome releaseLock(Request.ReleaseLock request, SessionState session) {
         LockOwnership hold = hold(request.lock(), request.token(), session);
         if (hold == null) {
             return lost(request.lock(), request.token());
         }
         locks.end(hold);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     @Override
-    public Outcome awaitSignal(Request.AwaitSignal request, Session session) {
+    public CommandOutcome awaitSignal(Request.AwaitSignal request, SessionState session) {
         if (request.timeoutMillis() <= 0 || !isName(request.condition())) {
             return refused(
                     Refusal.BAD_REQUEST,
@@ -114,15 +114,15 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
             return lost(request.lock(), request.token());
         }
         if (locks.waitCount() >= maxWaits) {
-            return Outcome.Refused.TOO_MANY_WAITING;
+            return CommandOutcome.Refused.TOO_MANY_WAITING;
         }
         locks.add(hold.lock(), request, session, request.condition());
         locks.end(hold);
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     @Override
-    public Outcome signal(Request.Signal request, Session session) {
+    public CommandOutcome signal(Request.Signal request, SessionState session) {
         LockOwnership hold = hold(request.lock(), request.token(), session);
         if (hold == null) {
             return lost(request.lock(), request.token());
@@ -130,11 +130,11 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         do {
             locks.signal(hold.lock(), request.condition());
         } while (request.all() && hold.lock().conditions().containsKey(request.condition()));
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /** Returns the reason why a guarded request cannot be applied now, or null if it can. */
-    public Outcome.@Nullable Refused refusalOf(Request.Guarded guarded) {
+    public CommandOutcome.@Nullable Refused refusalOf(Request.Guarded guarded) {
         if (guarded.guards().isEmpty()
                 || guarded.guards().size() > RequestLimits.GUARDS
                 || !(guarded.request() instanceof Operation.Guardable)) {
@@ -155,10 +155,10 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
      * Makes the transaction or blocked request that a guarded request has left unfinished depend on the request's
      * guards.
      */
-    public void bind(Request.Guarded guarded, Outcome outcome, Session session) {
+    public void bind(Request.Guarded guarded, CommandOutcome outcome, SessionState session) {
         Transaction transaction = transactions.get(transactionOf(guarded.request(), outcome));
         BlockedRequest wait =
-                outcome instanceof Outcome.Blocked ? session.waits().get(guarded.sequence()) : null;
+                outcome instanceof CommandOutcome.Blocked ? session.waits().get(guarded.sequence()) : null;
         List<LockOwnership> holds = new ArrayList<>(guarded.guards().size());
         for (Request.Guard guard : guarded.guards()) {
             LockOwnership hold = hold(guard);
@@ -166,7 +166,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
                 holds.add(hold);
             }
         }
-        if (transaction != null && !transaction.isDecided() && !(outcome instanceof Outcome.Refused)) {
+        if (transaction != null && !transaction.isDecided() && !(outcome instanceof CommandOutcome.Refused)) {
             holds.forEach(transaction::guardBy);
         }
         if (wait != null) {
@@ -199,7 +199,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         if (hold.entryId() != 0) {
             terminations.removeEntry(hold.entryId());
         }
-        Outcome lost = lost(hold.lock().name(), hold.token());
+        CommandOutcome lost = lost(hold.lock().name(), hold.token());
         for (BlockedRequest wait : List.copyOf(hold.waits().values())) {
             matcher.end(wait, lost);
         }
@@ -212,7 +212,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
     }
 
     private void grantNext(NamedLock lock) {
-        SharedHeap heap = lock.names().heap();
+        HeapState heap = lock.names().heap();
         if (heap != null && lock.watcher() != 0) {
             notifyWatchers(heap, lock);
             return;
@@ -227,7 +227,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
     }
 
     /** Answers those requests in an update queue for which an update is available. */
-    private void notifyWatchers(SharedHeap heap, NamedLock watchers) {
+    private void notifyWatchers(HeapState heap, NamedLock watchers) {
         var due = new ArrayList<BlockedLockRequest>();
         for (BlockedLockRequest wait : watchers.waitQueue().active()) {
             HeapWaitParameters demand = wait.demand();
@@ -237,19 +237,19 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         }
         for (BlockedLockRequest wait : due) {
             locks.remove(wait);
-            locks.answer(wait, new Outcome.LockGranted(0, false));
+            locks.answer(wait, new CommandOutcome.LockGranted(0, false));
         }
         heap.removeIfUnused(watchers);
     }
 
-    Outcome.LockGranted grant(NamedLock lock, Session session, boolean signalled) {
+    CommandOutcome.LockGranted grant(NamedLock lock, SessionState session, boolean signalled) {
         long token = lock.names().nextToken(context.nowMillis());
         locks.begin(new LockOwnership(
                 lock, token, session, needsTokenEntry(lock, session) ? writeTokenEntry(lock, token) : 0));
-        return new Outcome.LockGranted(token, signalled);
+        return new CommandOutcome.LockGranted(token, signalled);
     }
 
-    private static boolean needsTokenEntry(NamedLock lock, Session session) {
+    private static boolean needsTokenEntry(NamedLock lock, SessionState session) {
         return session.scope() == null && lock.names().heap() == null;
     }
 
@@ -270,7 +270,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         return id;
     }
 
-    private @Nullable LockOwnership hold(String lock, long token, Session session) {
+    private @Nullable LockOwnership hold(String lock, long token, SessionState session) {
         LockOwnership hold = session.holds().get(token);
         return hold != null && hold.lock().name().equals(lock) ? hold : null;
     }
@@ -281,7 +281,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         return holder != null && holder.token() == guard.token() ? holder : null;
     }
 
-    private static Outcome.Refused lost(String lock, long token) {
+    private static CommandOutcome.Refused lost(String lock, long token) {
         return refused(
                 Refusal.LOCK_LOST,
                 "the lock " + lock + " was released or lost: it is not held with fencing token " + token);
@@ -291,8 +291,8 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         return !name.isEmpty() && name.length() <= RequestLimits.LOCK_NAME;
     }
 
-    private static long transactionOf(Request request, Outcome outcome) {
-        if (outcome instanceof Outcome.Found found && found.transaction() != 0) {
+    private static long transactionOf(Request request, CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Found found && found.transaction() != 0) {
             return found.transaction();
         } else if (request instanceof Operation.Transactional under) {
             return under.transaction();

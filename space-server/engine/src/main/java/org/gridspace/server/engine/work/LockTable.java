@@ -7,19 +7,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.DeadlineQueue;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
 import org.gridspace.server.engine.session.LockNamespace;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.LockWaitQueue;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Operation;
@@ -50,7 +50,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Returns the lock namespace of a session. */
-    public LockNamespace of(Session session) {
+    public LockNamespace of(SessionState session) {
         SessionScope scope = session.scope();
         return scope == null ? common : scope.ledger().locks();
     }
@@ -82,14 +82,14 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
     /** Records that a session has acquired a lock. */
     public void begin(LockOwnership hold) {
         hold.lock().heldBy(hold);
-        Session session = hold.session();
+        SessionState session = hold.session();
         if (session != null) {
             holdsOf(session, hold.lock()).put(hold.token(), hold);
             updateRecall(hold.lock());
         }
     }
 
-    private static Long2ObjectRBTreeMap<LockOwnership> holdsOf(Session session, NamedLock lock) {
+    private static Long2ObjectRBTreeMap<LockOwnership> holdsOf(SessionState session, NamedLock lock) {
         return lock.names().heap() == null ? session.holds() : session.monitors();
     }
 
@@ -98,9 +98,9 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
      * updates, it is notified of the contention.
      */
     private void updateRecall(NamedLock lock) {
-        SharedHeap heap = lock.names().heap();
+        HeapState heap = lock.names().heap();
         LockOwnership holder = lock.holder();
-        Session session = holder == null ? null : holder.session();
+        SessionState session = holder == null ? null : holder.session();
         if (heap == null || holder == null || session == null) {
             return;
         } else if (lock.waitQueue().isEmpty()) {
@@ -121,7 +121,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
     /** Records that a session no longer owns a lock. */
     void end(LockOwnership hold) {
         hold.lock().heldBy(null);
-        Session session = hold.session();
+        SessionState session = hold.session();
         if (session != null && hold.lock().names().heap() != null) {
             session.monitors().remove(hold.token());
             session.recalls().remove(hold.token());
@@ -133,7 +133,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Queues a request for a lock or, if {@code condition} is not null, first for that condition. */
-    public void add(NamedLock lock, Operation.Waiting request, Session session, @Nullable String condition) {
+    public void add(NamedLock lock, Operation.Waiting request, SessionState session, @Nullable String condition) {
         add(lock, request, session, condition, null);
     }
 
@@ -144,7 +144,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
     void add(
             NamedLock lock,
             Operation.Waiting request,
-            Session session,
+            SessionState session,
             @Nullable String condition,
             @Nullable HeapWaitParameters demand) {
         long deadline = SpaceTime.after(context.nowMillis(), request.timeoutMillis());
@@ -164,7 +164,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
         waits.put(wait.order(), wait);
         wait.session().lockWaits().put(wait.origin().sequence(), wait);
         wait.lock().enqueue(wait);
-        SharedHeap heap = wait.lock().names().heap();
+        HeapState heap = wait.lock().names().heap();
         if (heap != null) {
             heap.waits().put(wait.order(), wait);
             forEachHeld(wait, hold -> hold.blocked().put(wait.order(), wait));
@@ -178,7 +178,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
         waits.remove(wait.order());
         wait.session().lockWaits().remove(wait.origin().sequence());
         wait.lock().dequeue(wait);
-        SharedHeap heap = wait.lock().names().heap();
+        HeapState heap = wait.lock().names().heap();
         if (heap != null) {
             heap.waits().remove(wait.order());
             forEachHeld(wait, hold -> hold.blocked().remove(wait.order()));
@@ -234,28 +234,29 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
         if (wait.isAwaitingSignal()) {
             moveToLockQueue(wait, false);
         } else {
-            end(wait, new Outcome.NothingFound());
+            end(wait, new CommandOutcome.NothingFound());
         }
     }
 
     /** Ends a waiting request. A retry of the request gets the same outcome and does not wait again. */
-    private void end(BlockedLockRequest wait, Outcome.Retained outcome) {
+    private void end(BlockedLockRequest wait, CommandOutcome.Retained outcome) {
         remove(wait);
-        answer(wait, wait.demand() == null ? outcome : new Outcome.LockGranted(0, false));
+        answer(wait, wait.demand() == null ? outcome : new CommandOutcome.LockGranted(0, false));
     }
 
     /**
      * Completes a request that is no longer queued, and stores the outcome for retries. The reply to a heap step also
      * includes the heap updates.
      */
-    void answer(BlockedLockRequest wait, Outcome.Retained outcome) {
+    void answer(BlockedLockRequest wait, CommandOutcome.Retained outcome) {
         wait.session().storeReceipt(wait.origin().sequence(), outcome);
-        SharedHeap heap = wait.lock().names().heap();
+        HeapState heap = wait.lock().names().heap();
         HeapWaitParameters demand = wait.demand();
-        if (heap != null && demand != null && outcome instanceof Outcome.LockGranted granted) {
+        if (heap != null && demand != null && outcome instanceof CommandOutcome.LockGranted granted) {
             context.complete(
                     wait.origin(),
-                    new Outcome.Synced(HeapUpdateBuilder.of(heap, wait, demand, granted.token(), granted.signalled())));
+                    new CommandOutcome.Synced(
+                            HeapUpdateBuilder.of(heap, wait, demand, granted.token(), granted.signalled())));
             heap.collector().recordReply(demand.holder(), wait.session().number(), heap.epoch(), context.nowMillis());
         } else {
             context.complete(wait.origin(), outcome);
@@ -270,7 +271,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
         if (wait.isAwaitingSignal()) {
             moveToLockQueue(wait, false);
         } else if (wait.condition() == null) {
-            end(wait, new Outcome.Withdrawn());
+            end(wait, new CommandOutcome.Withdrawn());
         }
     }
 
@@ -278,7 +279,7 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
      * Marks the waiting requests of a session as inactive after it was attached or detached. They become active again
      * when the client retries them.
      */
-    public void onAttachmentChanged(Session session) {
+    public void onAttachmentChanged(SessionState session) {
         session.lockWaits().values().forEach(this::move);
     }
 
@@ -297,13 +298,13 @@ public final class LockTable implements DeadlineQueue.DeadlineSource {
      * Releases the locks of a session that has ended and fails its waiting requests. A signal that one of these
      * requests had received is passed on to the next request.
      */
-    void onSessionEnded(Session session) {
+    void onSessionEnded(SessionState session) {
         for (BlockedLockRequest wait : List.copyOf(session.lockWaits().values())) {
             remove(wait);
             if (wait.isSignalled() && wait.condition() != null) {
                 signal(wait.lock(), wait.condition());
             }
-            context.complete(wait.origin(), new Outcome.Refused(Refusal.SESSION_ENDED, "the session ended"));
+            context.complete(wait.origin(), new CommandOutcome.Refused(Refusal.SESSION_ENDED, "the session ended"));
         }
         for (LockOwnership hold : List.copyOf(session.holds().values())) {
             end(hold);

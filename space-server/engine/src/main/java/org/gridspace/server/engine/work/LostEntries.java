@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.FoundEntry;
 
@@ -30,9 +30,9 @@ public final class LostEntries {
     public List<FoundEntry> uses() {
         var uses = new ArrayList<FoundEntry>();
         ids.longStream().filter(store.table()::contains).mapToObj(store::found).forEach(uses::add);
-        for (Session session : sessions()) {
-            for (Outcome.Retained outcome : session.receipts().values()) {
-                Session.allEntriesOf(outcome).stream().filter(this::isLost).forEach(uses::add);
+        for (SessionState session : sessions()) {
+            for (CommandOutcome.Retained outcome : session.receipts().values()) {
+                SessionState.allEntriesOf(outcome).stream().filter(this::isLost).forEach(uses::add);
             }
             session.events().forEach(event -> {
                 FoundEntry entry = event.entry();
@@ -56,7 +56,7 @@ public final class LostEntries {
                 state.terminations().removeEntry(id);
             }
         }
-        for (Session session : sessions()) {
+        for (SessionState session : sessions()) {
             session.removeFromReceipts(this::isLost);
             session.events().removeWith(this::isLost);
         }
@@ -72,8 +72,8 @@ public final class LostEntries {
     }
 
     /** Includes the sessions that have ended, but whose registrations still collect events. */
-    private Collection<Session> sessions() {
-        var sessions = new TreeMap<Long, Session>();
+    private Collection<SessionState> sessions() {
+        var sessions = new TreeMap<Long, SessionState>();
         state.sessions().all().forEach(session -> sessions.put(session.number(), session));
         for (Registration registration : state.registrations().grants().all()) {
             sessions.put(registration.session().number(), registration.session());

@@ -1,8 +1,8 @@
 package org.gridspace.server.engine.work;
 
 import java.util.List;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -11,7 +11,7 @@ import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.EntryBatch;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.MatchSet;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;
@@ -44,22 +44,22 @@ public final class MatchSetManager {
     }
 
     /** Opens a match set and reads its first page. If that is the only page, the set is not stored. */
-    public Outcome open(
+    public CommandOutcome open(
             Request.OpenContents request,
             List<CompiledTemplate> patterns,
-            Session session,
+            SessionState session,
             @Nullable Transaction transaction) {
         if (grants.isFull()) {
-            return new Outcome.Refused(
+            return new CommandOutcome.Refused(
                     Refusal.LIMIT,
                     "the space has reached its limit on open match sets; cancel the leases of unused ones");
         }
         long expiresAt = SpaceTime.after(context.nowMillis(), request.leaseMillis());
         var set = new MatchSet(
                 grants.nextId(), patterns, session, transaction, expiresAt, store.lastId(), request.maxEntries());
-        Outcome.ContentsPage page = page(set, 0, request.count(), session);
+        CommandOutcome.ContentsPage page = page(set, 0, request.count(), session);
         if (page.last()) {
-            return new Outcome.ContentsPage(0, expiresAt, true, page.entries());
+            return new CommandOutcome.ContentsPage(0, expiresAt, true, page.entries());
         }
         grants.add(set);
         session.storeReceipt(request.sequence(), page);
@@ -67,7 +67,7 @@ public final class MatchSetManager {
     }
 
     /** Reads the page that starts after the given entry. */
-    public Outcome.ContentsPage page(MatchSet set, long afterEntry, int count, Session session) {
+    public CommandOutcome.ContentsPage page(MatchSet set, long afterEntry, int count, SessionState session) {
         Transaction transaction = set.transaction();
         long rest = set.remaining(afterEntry);
         var page = new EntryBatch(Math.min(count, rest), limits);
@@ -87,7 +87,7 @@ public final class MatchSetManager {
         }
         int size = page.entries().size();
         set.pageRead(afterEntry, lastOfPage, size);
-        return new Outcome.ContentsPage(set.id(), set.expiresAtMillis(), !more || size >= rest, page.entries());
+        return new CommandOutcome.ContentsPage(set.id(), set.expiresAtMillis(), !more || size >= rest, page.entries());
     }
 
     void end(MatchSet set) {

@@ -2,18 +2,18 @@ package org.gridspace.server.engine.work;
 
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.StoredVersions;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.HeapWaitParameters;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
-import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
@@ -40,8 +40,8 @@ public final class ReadOnlyCommandHandler {
     }
 
     /** Returns the outcome of a read-only command, or null if the command must be logged and applied. */
-    public @Nullable Outcome answer(Command command) {
-        Session session = sessions.get(command.session());
+    public @Nullable CommandOutcome answer(Command command) {
+        SessionState session = sessions.get(command.session());
         Operation asked = command instanceof Command.OfSession numbered ? numbered.request() : null;
         if (session != null && asked instanceof HeapRequest request) {
             return answer(request, session);
@@ -51,7 +51,7 @@ public final class ReadOnlyCommandHandler {
             return read(match, session);
         } else if (command instanceof IdempotentCommand.DescribeType describe) {
             TypeNode node = types.node(describe.typeId());
-            return node == null ? null : new Outcome.TypeIs(node.type());
+            return node == null ? null : new CommandOutcome.TypeIs(node.type());
         }
         return null;
     }
@@ -60,15 +60,15 @@ public final class ReadOnlyCommandHandler {
      * Answers a read of a heap node, or a step that only fetches updates. Returns null for a step that changes the
      * heap, waits, extends the heap's lease or must be recorded by the garbage collector.
      */
-    private @Nullable Outcome answer(HeapRequest request, Session session) {
+    private @Nullable CommandOutcome answer(HeapRequest request, SessionState session) {
         if (!isNew(request.sequence(), session)) {
             return null;
         } else if (request instanceof HeapRequest.ReadHeap read) {
-            SharedHeap heap = heaps.get(read.reading().heap());
+            HeapState heap = heaps.get(read.reading().heap());
             return heap == null ? null : HeapRequestHandler.read(heap, read.reading());
         } else if (request instanceof HeapRequest.Sync sync) {
             HeapStep step = sync.step();
-            SharedHeap heap = heaps.get(step.heap());
+            HeapState heap = heaps.get(step.heap());
             boolean asks = !sync.hasEffect()
                     && step.then() instanceof HeapStep.Nothing
                     && (step.leaseMillis() <= 0 || session.scope() != null);
@@ -76,20 +76,20 @@ public final class ReadOnlyCommandHandler {
                             && asks
                             && heap.collector().canReplyWithoutLogging(HeapWaitParameters.holderOf(step, session))
                             && new HeapStepValidator(heap, session, step).refusal() == null
-                    ? new Outcome.Synced(HeapUpdateBuilder.of(heap, session, step, 0, false))
+                    ? new CommandOutcome.Synced(HeapUpdateBuilder.of(heap, session, step, 0, false))
                     : null;
         }
         return null;
     }
 
-    private static boolean isNew(long sequence, Session session) {
+    private static boolean isNew(long sequence, SessionState session) {
         return sequence > 0
                 && !session.isFinished(sequence)
                 && !session.waitsFor(sequence)
                 && session.receipt(sequence) == null;
     }
 
-    private @Nullable Outcome read(Request.Match request, Session session) {
+    private @Nullable CommandOutcome read(Request.Match request, SessionState session) {
         if (request.kind().takes()
                 || request.transaction() != 0
                 || request.timeoutMillis() < 0
@@ -103,8 +103,8 @@ public final class ReadOnlyCommandHandler {
         long id = store.find(pattern, false, null);
         if (id >= 0) {
             store.typeOf(id).statistics().read();
-            return new Outcome.Found(store.found(id), 0);
+            return new CommandOutcome.Found(store.found(id), 0);
         }
-        return request.timeoutMillis() == 0 ? new Outcome.NothingFound() : null;
+        return request.timeoutMillis() == 0 ? new CommandOutcome.NothingFound() : null;
     }
 }

@@ -5,11 +5,11 @@ import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownLease;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.session.MatchSet;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
@@ -18,7 +18,7 @@ import org.gridspace.wire.OperationHandlers;
 import org.gridspace.wire.Request;
 
 /** Handles requests to open and read match sets and to register for events. */
-final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscriptions<Session, Outcome> {
+final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscriptions<SessionState, CommandOutcome> {
     private final SessionTable sessions;
     private final TransactionTable transactions;
     private final MatchSetManager matchSets;
@@ -34,7 +34,7 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
     }
 
     @Override
-    public Outcome openContents(Request.OpenContents request, Session session) {
+    public CommandOutcome openContents(Request.OpenContents request, SessionState session) {
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
@@ -43,7 +43,7 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
                     Refusal.BAD_REQUEST,
                     "the maximum number of entries in a match set must be positive, and its page size must not be negative");
         }
-        Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
+        CommandOutcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
             return refusal;
         }
@@ -59,7 +59,7 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
     }
 
     @Override
-    public Outcome readContents(Request.ReadContents request, Session session) {
+    public CommandOutcome readContents(Request.ReadContents request, SessionState session) {
         if (request.afterEntryId() < 0 || request.count() <= 0) {
             return refused(
                     Refusal.BAD_REQUEST,
@@ -72,11 +72,11 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
     }
 
     @Override
-    public Outcome register(Request.Register request, Session session) {
+    public CommandOutcome register(Request.Register request, SessionState session) {
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
-        Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
+        CommandOutcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
             return refusal;
         }
@@ -92,12 +92,12 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
     }
 
     @Override
-    public Outcome deliverDirectly(Request.DeliverDirectly request, Session session) {
+    public CommandOutcome deliverDirectly(Request.DeliverDirectly request, SessionState session) {
         return registrations.deliverDirectly(request, session);
     }
 
     @Override
-    public Outcome inheritRegistrations(Request.InheritRegistrations request, Session session) {
+    public CommandOutcome inheritRegistrations(Request.InheritRegistrations request, SessionState session) {
         return registrations.inherit(request, session, sessions);
     }
 }

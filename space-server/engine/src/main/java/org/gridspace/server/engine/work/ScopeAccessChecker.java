@@ -6,7 +6,7 @@ import static org.gridspace.server.engine.entries.RequestValidator.unknownType;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryLockOwner;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -14,11 +14,11 @@ import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.OutOfScopeException;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.LeaseKind;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * detect the types, transactions or leases of others.
  */
 public final class ScopeAccessChecker {
-    private final Session session;
+    private final SessionState session;
     private final SessionScope scope;
     private final EntryStore store;
     private final RequestValidator validator;
@@ -37,7 +37,11 @@ public final class ScopeAccessChecker {
     private List<NewEntry> toWrite = List.of();
 
     ScopeAccessChecker(
-            Session session, SessionScope scope, EntryStore store, RequestValidator validator, ApplyContext context) {
+            SessionState session,
+            SessionScope scope,
+            EntryStore store,
+            RequestValidator validator,
+            ApplyContext context) {
         this.session = session;
         this.scope = scope;
         this.store = store;
@@ -45,7 +49,7 @@ public final class ScopeAccessChecker {
         this.context = context;
     }
 
-    Session session() {
+    SessionState session() {
         return session;
     }
 
@@ -75,14 +79,14 @@ public final class ScopeAccessChecker {
         return type;
     }
 
-    Template template(Template template) {
+    EncodedTemplate template(EncodedTemplate template) {
         if (template.typeId() == 0) {
             throw new OutOfScopeException(
                     Refusal.OUT_OF_SCOPE,
                     "a task cannot use a template that matches entries of every class; specify an entry class");
         }
         TypeNode type = type(template.typeId());
-        var own = new Template(type.id(), template.fields(), template.conditions());
+        var own = new EncodedTemplate(type.id(), template.fields(), template.conditions());
         requireNone(validator.refusalOf(own));
         requireCovered(type, own.fields());
         return own;
@@ -115,8 +119,8 @@ public final class ScopeAccessChecker {
     }
 
     /** Charges the entries that the command wrote to the scope's quota. */
-    public void recordWrites(Outcome outcome) {
-        if (toWrite.isEmpty() || outcome instanceof Outcome.Refused) {
+    public void recordWrites(CommandOutcome outcome) {
+        if (toWrite.isEmpty() || outcome instanceof CommandOutcome.Refused) {
             return;
         }
         long[] ids = idsIn(outcome);
@@ -125,12 +129,12 @@ public final class ScopeAccessChecker {
         }
     }
 
-    private static long[] idsIn(Outcome outcome) {
-        if (outcome instanceof Outcome.Written written) {
+    private static long[] idsIn(CommandOutcome outcome) {
+        if (outcome instanceof CommandOutcome.Written written) {
             return new long[] {written.entryId()};
-        } else if (outcome instanceof Outcome.WrittenBatch written) {
+        } else if (outcome instanceof CommandOutcome.WrittenBatch written) {
             return written.entryIds();
-        } else if (outcome instanceof Outcome.Committed committed) {
+        } else if (outcome instanceof CommandOutcome.Committed committed) {
             return committed.entryIds();
         }
         throw new IllegalStateException(
@@ -191,7 +195,7 @@ public final class ScopeAccessChecker {
         }
     }
 
-    private static void requireNone(Outcome.@Nullable Refused refusal) {
+    private static void requireNone(CommandOutcome.@Nullable Refused refusal) {
         if (refusal != null) {
             throw new OutOfScopeException(refusal);
         }

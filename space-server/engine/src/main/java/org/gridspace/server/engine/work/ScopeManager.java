@@ -9,16 +9,16 @@ import java.util.HashMap;
 import java.util.Map;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.OutOfScopeException;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.SharedScopeState;
 import org.gridspace.server.engine.session.Transaction;
@@ -101,7 +101,7 @@ public final class ScopeManager {
     }
 
     /** Opens a scoped session. */
-    public Outcome open(Request.OpenScope request, Session parent, long nowMillis) {
+    public CommandOutcome open(Request.OpenScope request, SessionState parent, long nowMillis) {
         if (request.leaseMillis() <= 0 || request.longestLeaseMillis() <= 0) {
             return badLease();
         }
@@ -124,21 +124,26 @@ public final class ScopeManager {
                     Refusal.LIMIT,
                     "cannot open a scoped session: the parent session already has the maximum number of scoped sessions");
         }
-        Session session = sessions.open(id, request.leaseMillis(), nowMillis);
+        SessionState session = sessions.open(id, request.leaseMillis(), nowMillis);
         if (session == null) {
-            return Outcome.Refused.TOO_MANY_SESSIONS;
+            return CommandOutcome.Refused.TOO_MANY_SESSIONS;
         }
         session.detach();
         removeUnusedScopes(nowMillis);
         SharedScopeState ledger =
                 ledgers.computeIfAbsent(SharedScopeState.Key.of(request.field(), value), SharedScopeState::new);
         makeScoped(session, ledger, parent, hold, request.longestLeaseMillis(), key);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /** Turns a session to which no client has attached yet into a scoped session. */
     public SessionScope makeScoped(
-            Session session, SharedScopeState ledger, Session parent, Transaction hold, long longest, long secret) {
+            SessionState session,
+            SharedScopeState ledger,
+            SessionState parent,
+            Transaction hold,
+            long longest,
+            long secret) {
         var scope = new SessionScope(ledger, parent, hold, longest, session.number(), secret, types, store.hash());
         session.setScope(scope);
         ledger.count(1);
@@ -165,7 +170,7 @@ public final class ScopeManager {
     }
 
     /** Releases the scope of a session that has ended. Does nothing if the session was not scoped. */
-    void ended(Session session) {
+    void ended(SessionState session) {
         SessionScope scope = session.scope();
         if (scope == null) {
             return;

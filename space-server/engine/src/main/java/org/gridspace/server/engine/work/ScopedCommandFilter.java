@@ -5,8 +5,8 @@ import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.OutOfScopeException;
-import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
@@ -44,7 +44,7 @@ public final class ScopedCommandFilter {
     }
 
     /** Creates the access checker for one command of a scoped session. */
-    public ScopeAccessChecker view(Session session, SessionScope scope) {
+    public ScopeAccessChecker view(SessionState session, SessionScope scope) {
         return new ScopeAccessChecker(session, scope, store, validator, context);
     }
 

@@ -3,12 +3,12 @@ package org.gridspace.server.engine.work;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.session.OutOfScopeException;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
@@ -62,9 +62,9 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
         }
         requireWaitCapacity(request, view.session());
         long transaction = view.transaction(request.transaction());
-        var templates = new ArrayList<Template>(request.templates().size());
+        var templates = new ArrayList<EncodedTemplate>(request.templates().size());
         boolean byRange = false;
-        for (Template template : request.templates()) {
+        for (EncodedTemplate template : request.templates()) {
             templates.add(view.template(template));
             byRange |= hasRange(template);
         }
@@ -300,7 +300,7 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
         throw ScopedCommandFilter.notAllowed(request);
     }
 
-    private static boolean hasRange(Template template) {
+    private static boolean hasRange(EncodedTemplate template) {
         for (Condition condition : template.conditions()) {
             if (condition.comparison() != Comparison.NOT_EQUAL) {
                 return true;
@@ -309,7 +309,7 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
         return false;
     }
 
-    private static void requireWaitCapacity(Operation.Waiting request, Session session) {
+    private static void requireWaitCapacity(Operation.Waiting request, SessionState session) {
         if (request.timeoutMillis() > 0
                 && session.waits().size() + session.lockWaits().size() >= ScopedCommandFilter.MAX_WAITS) {
             throw new OutOfScopeException(

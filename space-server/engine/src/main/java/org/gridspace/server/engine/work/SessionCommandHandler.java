@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
@@ -17,7 +17,7 @@ import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
 import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.BlockedRequestTable;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
@@ -30,7 +30,7 @@ import org.gridspace.wire.Request;
  * and define or describe entry types.
  */
 public final class SessionCommandHandler
-        implements IdempotentCommand.Visitor<Outcome>, OperationHandlers.Sessions<Session, Outcome> {
+        implements IdempotentCommand.Visitor<CommandOutcome>, OperationHandlers.Sessions<SessionState, CommandOutcome> {
     private final SessionTable sessions;
     private final ScopeManager scopes;
     private final EntryMatcher matcher;
@@ -62,12 +62,12 @@ public final class SessionCommandHandler
     }
 
     @Override
-    public Outcome detachSession(IdempotentCommand.DetachSession command) {
+    public CommandOutcome detachSession(IdempotentCommand.DetachSession command) {
         return with(command, session -> termHandler.detach(session, command.attachment()));
     }
 
     @Override
-    public Outcome renewSession(IdempotentCommand.RenewSession command) {
+    public CommandOutcome renewSession(IdempotentCommand.RenewSession command) {
         return with(command, session -> session.renew(context.nowMillis()));
     }
 
@@ -76,91 +76,92 @@ public final class SessionCommandHandler
      * takes are returned to the space instead.
      */
     @Override
-    public Outcome closeSession(IdempotentCommand.CloseSession command) {
+    public CommandOutcome closeSession(IdempotentCommand.CloseSession command) {
         return with(command, session -> terminations.endSession(session, session.scope() != null));
     }
 
     @Override
-    public Outcome abandonSession(IdempotentCommand.AbandonSession command) {
+    public CommandOutcome abandonSession(IdempotentCommand.AbandonSession command) {
         return with(command, session -> terminations.endSession(session, true));
     }
 
     @Override
-    public Outcome cutShort(IdempotentCommand.CutShort command) {
+    public CommandOutcome cutShort(IdempotentCommand.CutShort command) {
         BlockedRequest wait = command.waits() ? waits.get(command.number()) : null;
         Transaction transaction = command.waits() ? null : transactions.get(command.number());
         if (wait != null) {
-            matcher.endWithoutEntry(wait, new Outcome.NothingFound());
+            matcher.endWithoutEntry(wait, new CommandOutcome.NothingFound());
         } else if (transaction != null) {
             terminations.failClaim(transaction, "an administrator has aborted its claim");
             transactionHandler.fence(transaction);
         } else {
             return refused(Refusal.BAD_REQUEST, "the blocked request or transaction has already ended");
         }
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     @Override
-    public Outcome acknowledge(IdempotentCommand.Acknowledge command) {
+    public CommandOutcome acknowledge(IdempotentCommand.Acknowledge command) {
         return with(command, session -> takes.acknowledge(session, command.floor(), command.above()));
     }
 
     @Override
-    public Outcome acknowledgeEvents(IdempotentCommand.AcknowledgeEvents command) {
+    public CommandOutcome acknowledgeEvents(IdempotentCommand.AcknowledgeEvents command) {
         return with(command, session -> session.events().acknowledge(command.upTo()));
     }
 
     @Override
-    public Outcome defineType(IdempotentCommand.DefineType command) {
+    public CommandOutcome defineType(IdempotentCommand.DefineType command) {
         String excess = context.level() < FeatureLevel.LIMITED_VERSIONS ? null : types.excessVersion(command.type());
         if (excess != null) {
             return refused(Refusal.LIMIT, excess);
         }
         TypeNode node = types.define(command.type());
-        return node == null ? Outcome.Refused.TOO_MANY_TYPES : new Outcome.TypeDefined(node.id());
+        return node == null ? CommandOutcome.Refused.TOO_MANY_TYPES : new CommandOutcome.TypeDefined(node.id());
     }
 
     @Override
-    public Outcome describeType(IdempotentCommand.DescribeType command) {
+    public CommandOutcome describeType(IdempotentCommand.DescribeType command) {
         TypeNode node = types.node(command.typeId());
-        return node == null ? unknownType() : new Outcome.TypeIs(node.type());
+        return node == null ? unknownType() : new CommandOutcome.TypeIs(node.type());
     }
 
     @Override
-    public Outcome takeCensus(IdempotentCommand.TakeCensus command) {
-        var counts = new ArrayList<Outcome.TypeCount>();
+    public CommandOutcome takeCensus(IdempotentCommand.TakeCensus command) {
+        var counts = new ArrayList<CommandOutcome.TypeCount>();
         for (TypeNode node : types.nodes()) {
             if (node.parent() != null) {
-                counts.add(new Outcome.TypeCount(node.type(), store.visible().count(node)));
+                counts.add(new CommandOutcome.TypeCount(
+                        node.type(), store.visible().count(node)));
             }
         }
-        return new Outcome.Census(List.copyOf(counts));
+        return new CommandOutcome.Census(List.copyOf(counts));
     }
 
     @Override
-    public Outcome openScope(Request.OpenScope request, Session session) {
+    public CommandOutcome openScope(Request.OpenScope request, SessionState session) {
         return scopes.open(request, session, context.nowMillis());
     }
 
     @Override
-    public Outcome withdraw(Request.Withdraw request, Session session) {
+    public CommandOutcome withdraw(Request.Withdraw request, SessionState session) {
         BlockedRequest wait = session.waits().get(request.matchSequence());
         if (wait != null) {
-            matcher.endWithoutEntry(wait, new Outcome.Withdrawn());
+            matcher.endWithoutEntry(wait, new CommandOutcome.Withdrawn());
         }
         BlockedLockRequest lockWait = session.lockWaits().get(request.matchSequence());
         if (lockWait != null) {
             locks.withdraw(lockWait);
         }
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
-    private Outcome with(Command command, Consumer<Session> action) {
-        Session session = sessions.get(command.session());
+    private CommandOutcome with(Command command, Consumer<SessionState> action) {
+        SessionState session = sessions.get(command.session());
         if (session == null) {
-            return Outcome.Refused.SESSION_ENDED;
+            return CommandOutcome.Refused.SESSION_ENDED;
         }
         action.accept(session);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 }

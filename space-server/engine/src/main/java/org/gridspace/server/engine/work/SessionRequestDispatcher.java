@@ -2,13 +2,13 @@ package org.gridspace.server.engine.work;
 
 import static org.gridspace.server.engine.entries.RequestValidator.refused;
 
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
 import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.BlockedRequestTable;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.wire.ClaimRequest;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * stores the outcome as a receipt, so that a retry gets the same outcome and has no second effect.
  */
 public final class SessionRequestDispatcher {
-    private final OperationHandlers<Session, Outcome> handlers;
+    private final OperationHandlers<SessionState, CommandOutcome> handlers;
     private final LockRequestHandler lockHandler;
     private final BlockedRequestTable waits;
     private final EntryMatcher matcher;
@@ -55,7 +55,7 @@ public final class SessionRequestDispatcher {
      * Renews the session and returns the outcome of a request that must not be applied, because it is a retry, is
      * invalid or exceeds a limit. Returns null if the request is to be applied.
      */
-    public @Nullable Outcome before(Operation request, Session session) {
+    public @Nullable CommandOutcome before(Operation request, SessionState session) {
         long sequence = request.sequence();
         session.renew(context.nowMillis());
         if (sequence <= 0) {
@@ -69,11 +69,11 @@ public final class SessionRequestDispatcher {
         }
         if (session.waitsFor(sequence)) {
             reactivate(sequence, session);
-            return new Outcome.Blocked();
+            return new CommandOutcome.Blocked();
         }
-        Outcome before = session.receipt(sequence);
+        CommandOutcome before = session.receipt(sequence);
         if (before != null) {
-            return request instanceof HeapRequest.Sync sync && before instanceof Outcome.LockGranted granted
+            return request instanceof HeapRequest.Sync sync && before instanceof CommandOutcome.LockGranted granted
                     ? heapHandler.replyToRetry(sync, granted, session)
                     : before;
         }
@@ -83,7 +83,7 @@ public final class SessionRequestDispatcher {
         return null;
     }
 
-    private boolean releasesResources(Operation request, Session session) {
+    private boolean releasesResources(Operation request, SessionState session) {
         return request instanceof Request.Withdraw
                 || request instanceof Request.Abort && context.level() >= FeatureLevel.ABORT_WHEN_FULL
                 || request instanceof Request.ReleaseLock
@@ -98,7 +98,7 @@ public final class SessionRequestDispatcher {
      * Reactivates a blocked request that a reconnected client has retried. Until this retry, the request receives no
      * entries or locks.
      */
-    private void reactivate(long sequence, Session session) {
+    private void reactivate(long sequence, SessionState session) {
         BlockedRequest wait = session.waits().get(sequence);
         BlockedLockRequest inLine = session.lockWaits().get(sequence);
         if (session.isAttached() && wait != null && !wait.isActive()) {
@@ -109,9 +109,9 @@ public final class SessionRequestDispatcher {
     }
 
     /** Applies a request that has not been applied before. */
-    public Outcome perform(Operation request, Session session) {
-        Outcome outcome = request.accept(handlers, session);
-        Outcome.Retained receipt = receiptOf(request, outcome);
+    public CommandOutcome perform(Operation request, SessionState session) {
+        CommandOutcome outcome = request.accept(handlers, session);
+        CommandOutcome.Retained receipt = receiptOf(request, outcome);
         if (receipt != null) {
             session.storeReceipt(request.sequence(), receipt);
         }
@@ -122,11 +122,11 @@ public final class SessionRequestDispatcher {
      * Returns the receipt that a retry gets instead of being applied. Returns null if a retry is to be applied again or
      * the receipt is already stored.
      */
-    private static Outcome.@Nullable Retained receiptOf(Operation request, Outcome outcome) {
-        if (request instanceof HeapRequest.Sync sync && outcome instanceof Outcome.Synced synced) {
+    private static CommandOutcome.@Nullable Retained receiptOf(Operation request, CommandOutcome outcome) {
+        if (request instanceof HeapRequest.Sync sync && outcome instanceof CommandOutcome.Synced synced) {
             HeapNews news = synced.news();
             return sync.hasEffect() || news.token() != 0
-                    ? new Outcome.LockGranted(news.token(), news.signalled())
+                    ? new CommandOutcome.LockGranted(news.token(), news.signalled())
                     : null;
         }
         // Uses virtual calls instead of instanceof, which is slow here: the JVM caches only the last interface that a
@@ -134,12 +134,12 @@ public final class SessionRequestDispatcher {
         return request.isDeduplicated() ? outcome.asStateChange() : null;
     }
 
-    private Outcome guarded(Request.Guarded guarded, Session session) {
-        Outcome.Refused refusal = lockHandler.refusalOf(guarded);
+    private CommandOutcome guarded(Request.Guarded guarded, SessionState session) {
+        CommandOutcome.Refused refusal = lockHandler.refusalOf(guarded);
         if (refusal != null) {
             return refusal;
         }
-        Outcome outcome = perform((Operation) guarded.request(), session);
+        CommandOutcome outcome = perform((Operation) guarded.request(), session);
         lockHandler.bind(guarded, outcome, session);
         return outcome;
     }

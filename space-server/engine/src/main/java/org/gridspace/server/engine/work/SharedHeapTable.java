@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.DeadlineQueue;
 import org.gridspace.server.engine.heap.HeapGarbageCollector;
@@ -17,10 +17,10 @@ import org.gridspace.server.engine.heap.NamedContents;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
 import org.gridspace.server.engine.session.FencingTokenCounter;
+import org.gridspace.server.engine.session.HeapState;
 import org.gridspace.server.engine.session.LockOwnership;
 import org.gridspace.server.engine.session.NamedLock;
-import org.gridspace.server.engine.session.Session;
-import org.gridspace.server.engine.session.SharedHeap;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapLimits;
@@ -40,9 +40,9 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
 
     private final ApplyContext context;
     private final LockTable locks;
-    private final Map<HeapId, SharedHeap> byId = new HashMap<>();
-    private final Map<String, SharedHeap> byName = new HashMap<>();
-    private final Long2ObjectRBTreeMap<SharedHeap> byNumber = new Long2ObjectRBTreeMap<>();
+    private final Map<HeapId, HeapState> byId = new HashMap<>();
+    private final Map<String, HeapState> byName = new HashMap<>();
+    private final Long2ObjectRBTreeMap<HeapState> byNumber = new Long2ObjectRBTreeMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue(this);
     private final FencingTokenCounter tokens = new FencingTokenCounter();
     private long lastNumber;
@@ -55,17 +55,17 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Returns the heap with the given ID, or null if there is none. */
-    public @Nullable SharedHeap get(HeapId id) {
+    public @Nullable HeapState get(HeapId id) {
         return byId.get(id);
     }
 
     /** Returns the heap with the given name, or null if there is none. */
-    public @Nullable SharedHeap named(String name) {
+    public @Nullable HeapState named(String name) {
         return byName.get(name);
     }
 
     /** Returns all heaps in the order of their creation. */
-    public Iterable<SharedHeap> all() {
+    public Iterable<HeapState> all() {
         return byNumber.values();
     }
 
@@ -79,7 +79,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Updates the total size after the size of a heap may have changed. */
-    private void updateSize(SharedHeap heap) {
+    private void updateSize(HeapState heap) {
         weight += heap.updateSize();
     }
 
@@ -89,7 +89,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
      *
      * @param dueMillis the time at which the collector was due to run before the change
      */
-    void scheduleCollection(SharedHeap heap, long dueMillis) {
+    void scheduleCollection(HeapState heap, long dueMillis) {
         HeapGarbageCollector collector = heap.collector();
         if (collector.shouldStart()) {
             collector.begin(heap.change(heap.writer()), context.nowMillis());
@@ -124,9 +124,8 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
      * Creates an empty heap without adding it. Its change counter starts at a value derived from the space time, so
      * that a client that knew an earlier heap with the same ID does not mistake new changes for old ones.
      */
-    SharedHeap empty(HeapId id, String name) {
-        var heap =
-                new SharedHeap(lastNumber + 1, id, name, tokens, FencingTokenCounter.minTokenAt(context.nowMillis()));
+    HeapState empty(HeapId id, String name) {
+        var heap = new HeapState(lastNumber + 1, id, name, tokens, FencingTokenCounter.minTokenAt(context.nowMillis()));
         if (context.level() >= 3) {
             heap.collector().turnOn();
         }
@@ -134,7 +133,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Adds a heap. Returns false if a heap with the same ID, number or name already exists. */
-    public boolean add(SharedHeap heap) {
+    public boolean add(HeapState heap) {
         boolean isNew = byId.putIfAbsent(heap.id(), heap) == null && byNumber.put(heap.number(), heap) == null;
         if (!heap.name().isEmpty()) {
             isNew &= byName.put(heap.name(), heap) == null;
@@ -150,7 +149,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
      * Schedules the notification of the requests that wait for updates to a heap, except those of {@code session},
      * which made the change.
      */
-    void changed(SharedHeap heap, long session) {
+    void changed(HeapState heap, long session) {
         for (NamedLock line : heap.watchers()) {
             if (line.watcher() != session) {
                 locks.markChanged(line);
@@ -166,7 +165,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Extends the lease of a heap that is in use, or resumes one that was suspended. */
-    void extendLease(SharedHeap heap, long leaseMillis) {
+    void extendLease(HeapState heap, long leaseMillis) {
         if (heap.isLeaseSuspended()) {
             heap.restoreLease(leaseMillis, SpaceTime.after(context.nowMillis(), leaseMillis));
             deadlines.schedule(heap.number(), deadlineOf(heap.number()));
@@ -176,7 +175,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Keeps a heap until it is removed. Returns false if too many heaps are kept. */
-    boolean keep(SharedHeap heap) {
+    boolean keep(HeapState heap) {
         long others = byNumber.values().stream()
                 .filter(each -> each != heap && each.expiresAtMillis() == SpaceTime.NEVER)
                 .count();
@@ -191,10 +190,10 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         if (deadlines.next() > context.nowMillis()) {
             return;
         }
-        var collecting = new LinkedHashSet<SharedHeap>();
+        var collecting = new LinkedHashSet<HeapState>();
         long number;
         while ((number = deadlines.pollDue(context.nowMillis())) >= 0) {
-            SharedHeap due = byNumber.get(number);
+            HeapState due = byNumber.get(number);
             if (due != null && due.expiresAtMillis() <= context.nowMillis()) {
                 endLease(due);
             } else if (due != null) {
@@ -202,17 +201,17 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
             }
         }
         collecting.stream()
-                .map(SharedHeap::collector)
+                .map(HeapState::collector)
                 .min(Comparator.comparingLong(HeapGarbageCollector::workedMillis))
                 .ifPresent(collector -> collector.work(context.nowMillis()));
-        for (SharedHeap heap : collecting) {
+        for (HeapState heap : collecting) {
             heap.collector().postpone(context.nowMillis());
             deadlines.schedule(heap.number(), deadlineOf(heap.number()));
             scheduleCollection(heap, heap.collector().dueMillis());
         }
     }
 
-    private void endLease(SharedHeap heap) {
+    private void endLease(HeapState heap) {
         if (context.level() >= FeatureLevel.LASTING_CONTENTS
                 && NamedContents.holdsSomething(heap.name(), heap.nodes())) {
             heap.suspendLease();
@@ -223,7 +222,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     /** Removes a heap with all its contents, fails its blocked requests and releases its monitors. */
-    void end(SharedHeap heap) {
+    void end(HeapState heap) {
         byNumber.remove(heap.number());
         byId.remove(heap.id());
         byName.remove(heap.name(), heap);
@@ -248,7 +247,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
      * leader.
      */
     void beginTerm() {
-        for (SharedHeap heap : byNumber.values()) {
+        for (HeapState heap : byNumber.values()) {
             heap.extendLease(heap.leaseMillis(), context.nowMillis());
             heap.collector().holders().beginTerm(context.nowMillis());
         }
@@ -260,9 +259,9 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
      *
      * @param isClosed whether the client closed the session gracefully
      */
-    void onSessionEnded(Session session, boolean isClosed) {
-        for (SharedHeap heap : byNumber.values()) {
-            TreeSet<SharedHeap.SlotAddress> slots = heap.boundTo(session.number());
+    void onSessionEnded(SessionState session, boolean isClosed) {
+        for (HeapState heap : byNumber.values()) {
+            TreeSet<HeapState.SlotAddress> slots = heap.boundTo(session.number());
             if (slots != null) {
                 empty(heap, new ArrayList<>(slots));
             }
@@ -274,14 +273,14 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         }
     }
 
-    private void empty(SharedHeap heap, List<SharedHeap.SlotAddress> slots) {
+    private void empty(HeapState heap, List<HeapState.SlotAddress> slots) {
         long version = heap.change(0);
-        for (SharedHeap.SlotAddress slot : slots) {
+        for (HeapState.SlotAddress slot : slots) {
             heap.nodes().empty(slot.node(), slot.slot(), version);
         }
         heap.nodes().removeUnused();
         updateSize(heap);
-        for (SharedHeap.SlotAddress slot : slots) {
+        for (HeapState.SlotAddress slot : slots) {
             signal(heap, slot.node(), true);
         }
         changed(heap, 0);
@@ -291,7 +290,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
      * Signals one or all of the requests that wait on a node's monitor, which moves them to the queue for the monitor
      * itself.
      */
-    void signal(SharedHeap heap, long node, boolean all) {
+    void signal(HeapState heap, long node, boolean all) {
         NamedLock monitor = heap.monitor(node);
         if (monitor == null) {
             return;
@@ -301,8 +300,8 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         } while (all && monitor.conditions().containsKey(SIGNAL));
     }
 
-    static Outcome.Refused unknown() {
-        return new Outcome.Refused(
+    static CommandOutcome.Refused unknown() {
+        return new CommandOutcome.Refused(
                 Refusal.UNKNOWN_HEAP,
                 "the shared objects of this job or name do not exist, have expired or were removed");
     }
@@ -313,7 +312,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
 
     @Override
     public long deadlineOf(long number) {
-        SharedHeap heap = byNumber.get(number);
+        HeapState heap = byNumber.get(number);
         return heap == null
                 ? SpaceTime.NEVER
                 : Math.min(heap.expiresAtMillis(), heap.collector().dueMillis());

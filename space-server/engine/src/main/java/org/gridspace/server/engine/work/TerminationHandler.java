@@ -6,8 +6,8 @@ import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.List;
 import org.gridspace.insight.Story;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.FeatureLevel;
-import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -17,7 +17,7 @@ import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.Registration;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
@@ -99,7 +99,7 @@ public final class TerminationHandler {
             }
         }
         while ((id = sessions.deadlines().pollDue(now)) >= 0) {
-            Session due = sessions.get(id);
+            SessionState due = sessions.get(id);
             if (due != null) {
                 expireSession(due);
             }
@@ -108,7 +108,7 @@ public final class TerminationHandler {
         while ((id = waits.deadlines().pollDue(now)) >= 0) {
             BlockedRequest due = waits.get(id);
             if (due != null) {
-                matcher.endWithoutEntry(due, new Outcome.NothingFound());
+                matcher.endWithoutEntry(due, new CommandOutcome.NothingFound());
             }
         }
         while ((id = locks.deadlines().pollDue(now)) >= 0) {
@@ -168,7 +168,7 @@ public final class TerminationHandler {
 
     /** Undoes the take of some entries, and returns the IDs of those that have come back. */
     long[] giveBack(
-            ClaimRequest.GiveBack request, LongRBTreeSet ids, Session session, @Nullable Transaction transaction) {
+            ClaimRequest.GiveBack request, LongRBTreeSet ids, SessionState session, @Nullable Transaction transaction) {
         LongRBTreeSet back = transaction == null
                 ? takes.restore(session, session.forgetTaken(request.take(), ids))
                 : untake(transaction, ids);
@@ -203,7 +203,7 @@ public final class TerminationHandler {
     }
 
     /** Only the expiry of a session counts against its claims. In every other case, its client has ended it on purpose. */
-    private void expireSession(Session session) {
+    private void expireSession(SessionState session) {
         for (Transaction transaction : session.transactions().values()) {
             Transaction.Claim claim = transaction.claim();
             if (claim != null && countAsStarted(transaction)) {
@@ -393,7 +393,7 @@ public final class TerminationHandler {
     }
 
     private Story.Kind causeOfAbort(Transaction transaction) {
-        Session owner = transaction.session();
+        SessionState owner = transaction.session();
         if (owner != null && sessions.get(owner.number()) == null) {
             return Story.Kind.ABANDONED;
         }
@@ -408,7 +408,7 @@ public final class TerminationHandler {
         return cause == Story.Kind.TIMED_OUT ? "its transaction expired" : "its transaction was aborted";
     }
 
-    private void countReturns(LongCollection ids, String cause, @Nullable Session session) {
+    private void countReturns(LongCollection ids, String cause, @Nullable SessionState session) {
         LongIterator each = ids.iterator();
         for (int i = 0; i < MAX_COUNTED_RETURNS && each.hasNext(); i++) {
             long id = each.nextLong();
@@ -477,14 +477,14 @@ public final class TerminationHandler {
      *
      * @param restoring whether the entries that the session took but never acknowledged are returned to the space
      */
-    public void endSession(Session session, boolean restoring) {
+    public void endSession(SessionState session, boolean restoring) {
         sessions.remove(session);
         session.detach();
         scopes.ended(session);
         registrations.endOf(session, sessions, !restoring);
         matchSets.endAllOwnedBy(session);
         for (BlockedRequest wait : List.copyOf(session.waits().values())) {
-            matcher.end(wait, new Outcome.Refused(Refusal.SESSION_ENDED, "the session ended"));
+            matcher.end(wait, new CommandOutcome.Refused(Refusal.SESSION_ENDED, "the session ended"));
         }
         for (Transaction transaction : List.copyOf(session.transactions().values())) {
             abort(transaction);
@@ -508,7 +508,7 @@ public final class TerminationHandler {
      * takes become final if the transaction commits, and are undone if it aborts.
      */
     private void endScopes(Transaction transaction, boolean restoring) {
-        for (Session scoped : List.copyOf(transaction.scopes())) {
+        for (SessionState scoped : List.copyOf(transaction.scopes())) {
             endSession(scoped, restoring);
         }
     }
@@ -521,7 +521,7 @@ public final class TerminationHandler {
         registrations.endOf(transaction);
         matchSets.endAllOwnedBy(transaction);
         for (BlockedRequest wait : List.copyOf(transaction.waits().values())) {
-            matcher.end(wait, new Outcome.Refused(Refusal.UNKNOWN_TRANSACTION, "the transaction ended"));
+            matcher.end(wait, new CommandOutcome.Refused(Refusal.UNKNOWN_TRANSACTION, "the transaction ended"));
         }
     }
 

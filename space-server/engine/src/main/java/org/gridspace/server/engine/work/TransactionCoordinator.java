@@ -2,12 +2,12 @@ package org.gridspace.server.engine.work;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.engine.session.ApplyContext;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.session.TwoPhaseCommitState;
@@ -46,7 +46,7 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         this.context = context;
     }
 
-    Outcome join(Request.Join request, Session session) {
+    CommandOutcome join(Request.Join request, SessionState session) {
         Transaction transaction = transactions.get(session, request.transaction());
         if (transaction == null) {
             boolean ended = localTransaction(request.transaction()) != null;
@@ -70,7 +70,7 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         if (known != null) {
             return known.progress == TwoPhaseCommitState.Progress.EXAMINED
                     ? answers.defer(session, session.originOf(request), known.joiners)
-                    : new Outcome.Done();
+                    : new CommandOutcome.Done();
         }
         if (commitState.members().size() >= MAX_PARTICIPANTS) {
             return refused(
@@ -92,12 +92,12 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         if (known == null) {
             member.name = found.name();
             member.progress = TwoPhaseCommitState.Progress.JOINED;
-            answers.answerAll(member.joiners, new Outcome.Done());
+            answers.answerAll(member.joiners, new CommandOutcome.Done());
             return;
         }
         member.progress = TwoPhaseCommitState.Progress.DONE;
         boolean same = known.crashCount == member.crashCount;
-        answers.answerAll(member.joiners, same ? new Outcome.Done() : crashed(transaction));
+        answers.answerAll(member.joiners, same ? new CommandOutcome.Done() : crashed(transaction));
     }
 
     void refused(TwoPhaseCommitCommand.MemberRefused refusal) {
@@ -107,13 +107,13 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         }
     }
 
-    Outcome state(long id) {
+    CommandOutcome state(long id) {
         Transaction transaction = localTransaction(id);
-        return transaction == null ? unknown() : new Outcome.StateIs(state(transaction));
+        return transaction == null ? unknown() : new CommandOutcome.StateIs(state(transaction));
     }
 
     /** Commits or aborts a transaction, provided that the session is allowed to. */
-    Outcome settle(Request.Settle request, Session session) {
+    CommandOutcome settle(Request.Settle request, SessionState session) {
         if (request.waitMillis() < 0) {
             return refused(Refusal.BAD_REQUEST, "the timeout must not be negative");
         }
@@ -136,16 +136,16 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         }
         TwoPhaseCommitState commitState = transaction.commitState();
         if (commitState == null || transactions.get(transaction.id()) != transaction) {
-            return new Outcome.Settled(state(transaction), true);
+            return new CommandOutcome.Settled(state(transaction), true);
         }
         if (request.waitMillis() == 0) {
-            return new Outcome.Settled(state(transaction), false);
+            return new CommandOutcome.Settled(state(transaction), false);
         }
         long until = SpaceTime.after(context.nowMillis(), request.waitMillis());
         commitState.completionWaiters().add(new TwoPhaseCommitState.CompletionWaiter(session.originOf(request), until));
         session.undecided().add(request.sequence());
         transactions.setDue(transaction, commitState.nextMillis());
-        return new Outcome.Blocked();
+        return new CommandOutcome.Blocked();
     }
 
     /** Aborts a transaction that this space manages, and notifies its participants. */
@@ -212,7 +212,7 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         for (TwoPhaseCommitState.CompletionWaiter settler : List.copyOf(commitState.completionWaiters())) {
             if (settler.untilMillis() <= now) {
                 commitState.completionWaiters().remove(settler);
-                answers.answer(settler.origin(), new Outcome.Settled(state(transaction), false));
+                answers.answer(settler.origin(), new CommandOutcome.Settled(state(transaction), false));
             }
         }
         transactions.setDue(transaction, commitState.nextMillis());
@@ -291,7 +291,7 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         List<TwoPhaseCommitState.CompletionWaiter> settlers = new ArrayList<>(commitState.completionWaiters());
         commitState.completionWaiters().clear();
         settlers.forEach(settler ->
-                answers.answer(settler.origin(), new Outcome.Settled(state(transaction), commitState.isDone())));
+                answers.answer(settler.origin(), new CommandOutcome.Settled(state(transaction), commitState.isDone())));
     }
 
     /** Rejects the participants that have not been identified yet, because it is too late for them to join. */
@@ -303,12 +303,12 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         }
     }
 
-    private void leave(TwoPhaseCommitState.Participant member, Outcome outcome) {
+    private void leave(TwoPhaseCommitState.Participant member, CommandOutcome outcome) {
         member.progress = TwoPhaseCommitState.Progress.DONE;
         answers.answerAll(member.joiners, outcome);
     }
 
-    private Outcome crashed(Transaction transaction) {
+    private CommandOutcome crashed(Transaction transaction) {
         if (transaction.isActive()) {
             abort(transaction);
         }
@@ -347,12 +347,12 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         };
     }
 
-    private static Outcome unknown() {
+    private static CommandOutcome unknown() {
         return refused(
                 Refusal.UNKNOWN_TRANSACTION, "the transaction does not exist, or has already ended; begin a new one");
     }
 
-    private static Outcome refused(Refusal reason, String detail) {
-        return new Outcome.Refused(reason, detail);
+    private static CommandOutcome refused(Refusal reason, String detail) {
+        return new CommandOutcome.Refused(reason, detail);
     }
 }

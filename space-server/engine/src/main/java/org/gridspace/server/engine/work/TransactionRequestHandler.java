@@ -3,12 +3,12 @@ package org.gridspace.server.engine.work;
 import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
-import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.CommandOutcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.session.ApplyContext;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
@@ -20,7 +20,7 @@ import org.gridspace.wire.Request;
  * Handles requests to begin, commit, abort and join transactions. Transactions with remote participants or an external
  * manager are delegated to {@link TransactionCoordinator} or {@link ExternalTransactionParticipant}.
  */
-public final class TransactionRequestHandler implements OperationHandlers.Transactions<Session, Outcome> {
+public final class TransactionRequestHandler implements OperationHandlers.Transactions<SessionState, CommandOutcome> {
     private final EntryStore store;
     private final TransactionTable transactions;
     private final TerminationHandler terminations;
@@ -49,28 +49,28 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
     }
 
     @Override
-    public Outcome settle(Request.Settle request, Session session) {
+    public CommandOutcome settle(Request.Settle request, SessionState session) {
         return coordinator.settle(request, session);
     }
 
     @Override
-    public Outcome enlist(Request.Enlist request, Session session) {
+    public CommandOutcome enlist(Request.Enlist request, SessionState session) {
         return externalParticipant.enlist(request, session);
     }
 
     @Override
-    public Outcome join(Request.Join request, Session session) {
+    public CommandOutcome join(Request.Join request, SessionState session) {
         return coordinator.join(request, session);
     }
 
     @Override
-    public Outcome getState(Request.GetState request, Session session) {
+    public CommandOutcome getState(Request.GetState request, SessionState session) {
         return coordinator.state(request.transaction());
     }
 
     @Override
-    public Outcome commit(Request.Commit request, Session session) {
-        Outcome.Refused refusal = validator.refusalOfAll(request.lastWrites());
+    public CommandOutcome commit(Request.Commit request, SessionState session) {
+        CommandOutcome.Refused refusal = validator.refusalOfAll(request.lastWrites());
         if (refusal != null) {
             return refusal;
         }
@@ -79,20 +79,20 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
             return unknownTransaction(request.transaction());
         }
         if (transaction.commitProtocol() != null) {
-            return Outcome.Refused.NEEDS_TWO_PHASE_COMMIT;
+            return CommandOutcome.Refused.NEEDS_TWO_PHASE_COMMIT;
         }
         long[] written = terminations.commit(transaction, request.lastWrites());
         store.chargeTo(context.partyOf(session), written);
-        return new Outcome.Committed(written);
+        return new CommandOutcome.Committed(written);
     }
 
     @Override
-    public Outcome abort(Request.Abort request, Session session) {
+    public CommandOutcome abort(Request.Abort request, SessionState session) {
         return abort(request.transaction(), session);
     }
 
     /** Aborts a transaction at the request of a session. */
-    Outcome abort(long id, Session session) {
+    CommandOutcome abort(long id, SessionState session) {
         Transaction transaction = transactions.get(session, id);
         if (transaction == null) {
             return unknownTransaction(id);
@@ -103,7 +103,7 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
                     "the transaction belongs to an external transaction manager, so it must be aborted through that manager");
         }
         coordinator.abort(transaction);
-        return new Outcome.Done();
+        return new CommandOutcome.Done();
     }
 
     /**
@@ -136,20 +136,20 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
     }
 
     @Override
-    public Outcome begin(Request.Begin request, Session session) {
+    public CommandOutcome begin(Request.Begin request, SessionState session) {
         if (request.leaseMillis() <= 0) {
-            return Outcome.Refused.LEASE_NOT_POSITIVE;
+            return CommandOutcome.Refused.LEASE_NOT_POSITIVE;
         }
         boolean shared = request.transaction() != 0;
         if (shared && !transactions.isFree(request.transaction())) {
-            return Outcome.Refused.TRANSACTION_ID_UNAVAILABLE;
+            return CommandOutcome.Refused.TRANSACTION_ID_UNAVAILABLE;
         }
         if (transactions.isFull()) {
-            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
+            return CommandOutcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         Transaction transaction = shared
                 ? transactions.beginShared(request.transaction(), request.leaseMillis(), context.nowMillis())
                 : transactions.begin(session, request.leaseMillis(), context.nowMillis());
-        return new Outcome.Begun(transaction.id(), transaction.expiresAtMillis());
+        return new CommandOutcome.Begun(transaction.id(), transaction.expiresAtMillis());
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.ApplyContext;
-import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.UnconfirmedTakes;
 import org.gridspace.vocabulary.FoundEntry;
 
@@ -31,11 +31,11 @@ public final class UnconfirmedTakeManager {
     }
 
     /** Holds the unacknowledged takes of a session whose client has just detached. */
-    void hold(Session session) {
+    void hold(SessionState session) {
         if (context.level() < 2) {
             return;
         }
-        for (Session.Unacknowledged take : session.unacknowledgedTakes()) {
+        for (SessionState.Unacknowledged take : session.unacknowledgedTakes()) {
             long id = take.entry().entryId();
             if (take.expiresAtMillis() > context.nowMillis() && !store.table().contains(id)) {
                 putBack(take, session);
@@ -50,7 +50,7 @@ public final class UnconfirmedTakeManager {
      * Records that a client has acknowledged all requests up to {@code floor} and those in {@code above}, which makes
      * their takes final.
      */
-    public void acknowledge(Session session, long floor, long[] above) {
+    public void acknowledge(SessionState session, long floor, long[] above) {
         LongList confirmed = session.acknowledge(floor, above);
         for (LongIterator each = confirmed.iterator(); each.hasNext(); ) {
             remove(each.nextLong());
@@ -71,9 +71,9 @@ public final class UnconfirmedTakeManager {
      * Makes all takes of a session final. Called when the session ends and its client has received every entry that it
      * took.
      */
-    void confirmAll(Session session) {
+    void confirmAll(SessionState session) {
         if (!session.unconfirmed().isEmpty()) {
-            for (Session.Unacknowledged take : session.unacknowledgedTakes()) {
+            for (SessionState.Unacknowledged take : session.unacknowledgedTakes()) {
                 long id = take.entry().entryId();
                 if (session.unconfirmed().release(id)) {
                     remove(id);
@@ -86,9 +86,9 @@ public final class UnconfirmedTakeManager {
      * Returns unacknowledged takes of a session to the space, without making them visible yet. Returns the
      * IDs of these entries.
      */
-    LongRBTreeSet restore(Session session, List<Session.Unacknowledged> takes) {
+    LongRBTreeSet restore(SessionState session, List<SessionState.Unacknowledged> takes) {
         var back = new LongRBTreeSet();
-        for (Session.Unacknowledged take : takes) {
+        for (SessionState.Unacknowledged take : takes) {
             long id = take.entry().entryId();
             if (session.unconfirmed().release(id)) {
                 store.lock(id).takenBy(null);
@@ -107,7 +107,7 @@ public final class UnconfirmedTakeManager {
     /**
      * Reinserts a taken entry. Its writer is no longer known, so it is charged to the quota of the member that took it.
      */
-    private void putBack(Session.Unacknowledged take, Session session) {
+    private void putBack(SessionState.Unacknowledged take, SessionState session) {
         FoundEntry entry = take.entry();
         store.insert(entry, take.expiresAtMillis());
         store.turns().giveBack(entry.entryId());

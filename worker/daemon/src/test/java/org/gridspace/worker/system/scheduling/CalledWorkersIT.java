@@ -83,7 +83,7 @@ class CalledWorkersIT {
 
     private static int sessions(TestSpace space) throws Exception {
         try (SpaceClient client = SpaceClient.connect(space.address())) {
-            var clients = client.onlooker().look(new Question.Clients(0), Answer.Clients.class);
+            var clients = client.queries().look(new Question.Clients(0), Answer.Clients.class);
             return clients.get().clients().size() - 1;
         }
     }

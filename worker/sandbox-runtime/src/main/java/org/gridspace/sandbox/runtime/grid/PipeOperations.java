@@ -13,9 +13,9 @@ import org.gridspace.task.JobSpaceException.Reason;
 import org.gridspace.task.SharedEntry;
 import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.travel.ProgramEnvironment;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +104,7 @@ class PipeOperations implements JobOperations {
 
     /** Returns a matching entry, or null if none was found before the timeout. */
     Reply.@Nullable Found find(MatchKind kind, Entry template, long timeoutMillis) {
-        Template pattern = templateOf(template);
+        EncodedTemplate pattern = templateOf(template);
         Reply reply = link.requester()
                 .callInterruptibly(n -> new Request.Match(n, kind, transaction, pattern, timeoutMillis, 0));
         if (reply instanceof Reply.Found found) {
@@ -121,7 +121,7 @@ class PipeOperations implements JobOperations {
 
     /** Like {@link #find}, for a checkpoint, progress report or mark. Not interruptible. */
     Reply.@Nullable Found findOwn(MatchKind kind, Entry template) {
-        Template pattern = templateOf(template);
+        EncodedTemplate pattern = templateOf(template);
         long millis =
                 kind == MatchKind.READ ? 0 : OWN_TIMEOUT_MILLIS; // a request that may wait looks like a blocked task
         Reply reply = link.requester().call(n -> new Request.Match(n, kind, transaction, pattern, millis, 0));
@@ -145,9 +145,9 @@ class PipeOperations implements JobOperations {
         } while (found != null && template instanceof SharedEntry); // only marks can exist several times
     }
 
-    private Template templateOf(Entry template) {
+    private EncodedTemplate templateOf(Entry template) {
         PackedEntry packed = link.job().pack(template);
-        return new Template(link.types().idOf(packed.type()), packed.fields());
+        return new EncodedTemplate(link.types().idOf(packed.type()), packed.fields());
     }
 
     private Entry unpack(Reply.Found found, boolean taken, Class<?> expected) {

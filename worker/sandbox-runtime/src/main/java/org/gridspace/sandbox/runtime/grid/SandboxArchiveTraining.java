@@ -8,9 +8,9 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.TaskProgress;
+import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.ReplyCodec;
 import org.gridspace.wire.Request;
@@ -43,7 +43,7 @@ public final class SandboxArchiveTraining {
                 new Request.DefineType(1, packed.type()),
                 new Request.DescribeType(1, 1),
                 new Request.Write(1, 0, new NewEntry(1, fields, 1)),
-                new Request.Match(1, MatchKind.TAKE, 0, new Template(1, fields), 1, 0),
+                new Request.Match(1, MatchKind.TAKE, 0, new EncodedTemplate(1, fields), 1, 0),
                 new Request.Withdraw(1, 1),
                 new Request.Begin(1, 0, 1),
                 new Request.Commit(1, 1, List.of(new NewEntry(1, fields, 1))),

@@ -138,7 +138,7 @@ public final class ImageBuilder {
                     "-XX:SharedArchiveFile=" + SandboxImage.ARCHIVE);
         } catch (IOException e) {
             // Logging configurations may use this name.
-            System.getLogger("org.gridspace.child.image.ImageBuilder")
+            System.getLogger(ImageBuilder.class.getName())
                     .log(
                             System.Logger.Level.DEBUG,
                             "Cannot create a class archive with the Java installation in " + jdk.home(),

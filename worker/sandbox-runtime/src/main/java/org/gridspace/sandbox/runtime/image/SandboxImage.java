@@ -53,7 +53,7 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
             return ImageCache.image(jdk, classes, worldReadable);
         } catch (IOException e) { // a read-only home directory
             // Logging configurations may use this name.
-            System.getLogger("org.gridspace.child.image.SandboxImage")
+            System.getLogger(SandboxImage.class.getName())
                     .log(
                             System.Logger.Level.DEBUG,
                             "Cannot use the runtime image cache; sandbox processes"
