@@ -6,7 +6,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.gridspace.cli.node.NodeFiles;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
@@ -22,6 +24,7 @@ import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
+import org.gridspace.server.host.DataFolders;
 import org.jspecify.annotations.Nullable;
 
 /** Selects or starts the grid and space in which {@code gridspace run} runs a program's tasks. Thread-safe. */
@@ -109,6 +112,7 @@ final class ProgramGridSelector implements AutoCloseable {
             String why = NodeCard.whyNot().orElse(e.getMessage());
             if (preference == Preference.LASTING) {
                 requireNoStoppedNode();
+                requireNoStoredSpace();
                 if (network.expectsGrid() || NodeCard.whyNot().isPresent()) {
                     throw new GridUnavailable(why + ". " + OR_TEMPORARY, e);
                 }
@@ -126,6 +130,19 @@ final class ProgramGridSelector implements AutoCloseable {
             if ((Files.exists(new NodeFiles(home).settings()) || Files.exists(NodeCard.claimIn(home)))
                     && !NodeCard.belongsToAnotherMachine(home)) {
                 throw new GridUnavailable("the node in " + home + " is not running; start it. " + OR_TEMPORARY);
+            }
+        }
+    }
+
+    /** Refuses a temporary space, in which a program would miss the entries of a space that this machine stores. */
+    private static void requireNoStoredSpace() throws IOException {
+        Path all = SpaceCommand.usualFolders();
+        try (Stream<Path> folders = Files.isDirectory(all) ? Files.list(all) : Stream.empty()) {
+            Optional<Path> stored =
+                    folders.sorted().filter(DataFolders::holdsData).findFirst();
+            if (stored.isPresent()) {
+                throw new GridUnavailable("no space is running, but this machine stores one in " + stored.get()
+                        + "; start it with `gridspace space`. " + OR_TEMPORARY);
             }
         }
     }
@@ -162,6 +179,9 @@ final class ProgramGridSelector implements AutoCloseable {
             } else if (preference == Preference.LASTING) {
                 if (!network.isSpecified()) {
                     requireNoStoppedNode();
+                }
+                if (lookup.network().areTrackersHere()) {
+                    requireNoStoredSpace();
                 }
                 err.println(MESSAGE_PREFIX
                         + "the grid has no space. Starting a temporary one, whose entries end with the program");

@@ -102,7 +102,7 @@ public final class SpaceCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         FatalErrorHandler.install("space " + name);
-        Path usual = UserFolder.gridspaceDirectory().resolve("spaces").resolve(folderName(name));
+        Path usual = usualFolders().resolve(folderName(name));
         StorageConfig keeping = storage.storage(usual);
         if (keeping != null && restore == null) {
             requireNothingLeftBehind(name, usual, keeping);
@@ -161,6 +161,11 @@ public final class SpaceCommand extends BaseCommand {
             throw UsageErrors.of("the space " + name + " has its data in " + usual + "; pass that directory to --data."
                     + " To start with an empty space, rename or delete it");
         }
+    }
+
+    /** Returns the directory in which each space without {@code --data} has a folder. */
+    static Path usualFolders() {
+        return UserFolder.gridspaceDirectory().resolve("spaces");
     }
 
     /** Returns a file name that no other space has, even on a file system that ignores case. */

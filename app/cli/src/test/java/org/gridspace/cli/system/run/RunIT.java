@@ -143,6 +143,27 @@ class RunIT {
     }
 
     @Test
+    void run_whileASpaceThatThisMachineStoresIsStopped_doesNotReadAnEmptyOne() throws Exception {
+        grid.space().signal("TERM");
+        grid.space().awaitExit(PATIENCE);
+        List<String> java = List.of("-Dgridspace.directory=" + folder.resolve("home"));
+        String tracker = "--tracker=" + grid.trackerAddress();
+        try (Launched host = Launched.gridspaceIn(folder, java, "space", "shop", tracker)) {
+            host.awaitReady();
+            assertThat(runCounter(java, tracker).out()).containsExactly("1");
+            host.signal("TERM");
+            host.awaitExit(PATIENCE);
+        }
+
+        for (String where : List.of(tracker, "--groups=none-" + UUID.randomUUID())) {
+            Launched refused = runCounter(java, where, "--connect-timeout=5s");
+
+            assertThat(refused.out()).isEmpty();
+            assertThat(String.join("\n", refused.err())).contains("stores one in", "shop", "--temporary-space");
+        }
+    }
+
+    @Test
     void run_whileTheNodeIsStopped_failsUnlessATemporarySpaceIsAskedFor() throws Exception {
         Path home = Files.createDirectory(folder.resolve("stopped"));
         Files.writeString(home.resolve("node.conf"), "space = shop\n");
