@@ -11,7 +11,6 @@ import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.ObjectGraph;
@@ -63,16 +62,6 @@ class ChangedSharedValueTest {
     record V6Serial(String name, double cents) implements Serializable {}
 
     record V7Serial(Integer name, long cents) implements Serializable {}
-
-    record V1Ids(Set<Integer> ids, Map<String, List<Integer>> groups) {}
-
-    record V2Ids(Set<Long> ids, Map<String, List<Integer>> groups) {}
-
-    record V3Ids(Set<? extends Number> ids, Map<String, List<String>> groups) {}
-
-    record V1Keys(Map<Integer, String> names) implements Serializable {}
-
-    record V2Keys(Map<Long, String> names) implements Serializable {}
 
     static class Base {
         long cents = 990;
@@ -185,16 +174,6 @@ class ChangedSharedValueTest {
         assertRetyped(1, new V8Payment("a", null), "V1Payment", "cents");
         assertRetyped(6, new V1Serial("a", 990), "V6Serial", "cents");
         assertRetyped(7, new V1Serial("a", 990), "V7Serial", "name");
-    }
-
-    @Test
-    void read_otherTypeOfElements_isRefusedWithClassFieldAndRemedy() throws Exception {
-        var ids = new V1Ids(Set.of(1), Map.of("a", List.of(2)));
-
-        assertRetyped(2, ids, "V2Ids", "ids");
-        assertRetyped(3, ids, "V3Ids", "groups");
-        assertRetyped(2, new V1Keys(Map.of(1, "a")), "V2Keys", "names");
-        assertThat(readAs(1, ids)).isEqualTo(ids);
     }
 
     private void assertRetyped(int version, Object stored, String type, String field) {

@@ -8,7 +8,6 @@ import java.io.NotSerializableException;
 import java.io.ObjectInputFilter;
 import java.io.OutputStream;
 import java.lang.invoke.SerializedLambda;
-import org.gridspace.codec.ElementTypeCheck;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
@@ -54,10 +53,9 @@ public final class SharedValueFormat {
     public static @Nullable Object read(byte[] bytes, ClassLoader loader, ReadHooks hooks)
             throws IOException, ClassNotFoundException {
         ByteArrayInputStream graph = graph(bytes);
-        Object value = graph != null
+        return graph != null
                 ? ObjectGraph.read(graph, graph.available(), loader, hooks)
                 : StoredValueInput.read(bytes, loader, info -> ObjectInputFilter.Status.ALLOWED, hooks);
-        return ElementTypeCheck.require(value, bytes.length);
     }
 
     /** Deserializes a value that anybody may have written. */
@@ -65,12 +63,11 @@ public final class SharedValueFormat {
             throws IOException, ClassNotFoundException {
         ByteArrayInputStream graph = graph(bytes);
         if (graph != null) {
-            return ElementTypeCheck.require(ObjectGraph.readUntrusted(graph, graph.available(), allowed), bytes.length);
+            return ObjectGraph.readUntrusted(graph, graph.available(), allowed);
         }
         var filter = new SerialStreamFilter(allowed, bytes.length);
         try {
-            Object value = StoredValueInput.read(bytes, allowed.loader(), filter, ReadHooks.TRUSTING);
-            return ElementTypeCheck.require(value, bytes.length);
+            return StoredValueInput.read(bytes, allowed.loader(), filter, ReadHooks.TRUSTING);
         } catch (InvalidClassException e) {
             filter.throwRefusal();
             throw e;
