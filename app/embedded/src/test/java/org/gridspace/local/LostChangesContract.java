@@ -354,6 +354,7 @@ public abstract class LostChangesContract {
     void submit_secondTaskBuildsOnTheSameTool_fails() throws Exception {
         var sum = new CRC32();
         Calendar due = new GregorianCalendar(2020, Calendar.JANUARY, 1);
+        Calendar day = new GregorianCalendar(2020, Calendar.JANUARY, 1);
         var digits = Pattern.compile("[0-9]").matcher("1 2 3");
         var cipher = Cipher.getInstance("AES/CTR/NoPadding");
         cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(new byte[16], "AES"), new IvParameterSpec(new byte[16]));
@@ -365,6 +366,10 @@ public abstract class LostChangesContract {
                 () -> {
                     due.add(Calendar.DATE, 1);
                     return due.get(Calendar.DATE);
+                },
+                () -> {
+                    day.set(Calendar.DATE, day.get(Calendar.DATE) + 1);
+                    return day.get(Calendar.DATE);
                 },
                 () -> digits.find() ? digits.group() : "",
                 () -> cipher.update(new byte[16]));
@@ -380,22 +385,28 @@ public abstract class LostChangesContract {
     void submit_tasksResetTheSameTool_succeed() {
         var sum = new CRC32();
         var format = new SimpleDateFormat("d", Locale.ROOT);
+        Calendar start = new GregorianCalendar(2020, Calendar.JANUARY, 1);
+        var digits = Pattern.compile("[0-9]").matcher("1 2 3");
 
         for (int day = 2; day <= 4; day++) {
             int days = day - 1;
             Calendar own = new GregorianCalendar(2020, Calendar.JANUARY, 1);
             var text = pool.submit(() -> {
                 own.add(Calendar.DATE, days);
-                return format.format(own.getTime());
-            });
-            var checksum = pool.submit(() -> {
                 sum.reset();
                 sum.update(0);
-                return sum.getValue();
+                return format.format(own.getTime()) + " " + sum.getValue();
+            });
+            var distance = pool.submit(() -> {
+                var later = (Calendar) start.clone();
+                later.add(Calendar.DATE, days);
+                return later.get(Calendar.DATE) - start.get(Calendar.DATE);
             });
 
-            assertThat(text.join()).isEqualTo("" + day);
-            assertThat(checksum.join()).isEqualTo(0xD202EF8DL);
+            assertThat(text.join()).isEqualTo(day + " " + 0xD202EF8DL);
+            assertThat(distance.join()).isEqualTo(days);
+            assertThat(pool.submit(() -> digits.find(0) ? digits.group() : "").join())
+                    .isEqualTo("1");
         }
     }
 

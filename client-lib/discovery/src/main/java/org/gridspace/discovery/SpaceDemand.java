@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param wants at most {@value #MAX_WANTS} items; none if no worker has a reason to connect
  */
 public record SpaceDemand(boolean holdsJobs, List<Want> wants) {
-    /** The name of the registration attribute. The spaces of the level 3 release lack it. */
+    /** The name of the registration attribute. */
     public static final String ATTRIBUTE = "demand";
 
     /** The maximum number of wants. */

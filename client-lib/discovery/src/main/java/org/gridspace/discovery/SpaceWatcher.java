@@ -23,8 +23,8 @@ import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells observers when the spaces may have changed in a way that no tracker pushes: at a standard lookup service, at a
- * tracker of the level 3 release, or in gossip. An event from a lookup service only triggers a new query; its content
+ * Tells observers when the spaces may have changed in a way that no tracker pushes: at a standard lookup service, or
+ * in gossip. An event from a lookup service only triggers a new query; its content
  * is untrusted and is never deserialized. The observers are also called every ten seconds in case an event was lost.
  *
  * <p>The observers run on one daemon thread, which exists only while there is something to poll. Thread-safe.

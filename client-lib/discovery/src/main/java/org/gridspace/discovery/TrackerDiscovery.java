@@ -124,7 +124,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         return listeners.subscribe(topic, parameters, listener);
     }
 
-    /** Returns the session with a tracker, unless it is lost, of the level 3 release, or a standard lookup service. */
+    /** Returns the session with a tracker, unless it is lost or a standard lookup service. */
     synchronized Optional<TrackerSession> session(ServiceRegistrar registrar) {
         return Optional.ofNullable(found.get(registrar.getServiceID()))
                 .map(UnicastDiscovery.DiscoveredTracker::session);

@@ -25,7 +25,7 @@ public class ControlEntry implements Entry {
     /**
      * The {@link #kind} that tells workers to add the stacks of the job's running tasks to their output. The
      * {@link #number} identifies the request. A negative number asks only for the tasks that have run for at least
-     * {@code -number / }{@link #STACK_REQUESTS_PER_SECOND} seconds, which workers of the level 5 release ignore.
+     * {@code -number / }{@link #STACK_REQUESTS_PER_SECOND} seconds.
      */
     public static final String SHOW_STACKS = "show-stacks";
 

@@ -46,7 +46,7 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
 
     /**
      * The worker registration attribute that accompanies {@link #RESTING} with one of {@link #BY_OWNER},
-     * {@link #NOT_FREE} and {@link #FAULT}. Workers of the level 3 release lack it.
+     * {@link #NOT_FREE} and {@link #FAULT}.
      */
     public static final String RESTING_CAUSE = "resting-cause";
 

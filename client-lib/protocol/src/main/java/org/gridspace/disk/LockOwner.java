@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param token distinguishes acquisitions by the same process
  */
 record LockOwner(long pid, String namespace, String token) {
-    /** Earlier releases show this many bytes of a lock file as the process ID. */
+    /** The length to which the process ID at the start of a lock file is padded. */
     static final int PID_BYTES = 20;
 
     private static final String UNKNOWN = "unknown";

@@ -19,7 +19,7 @@ public enum ServicePort {
     REPLICATION(4233),
     /** All access to a space. */
     SPACE(4234),
-    /** Jini calls outside a session: those of plain Jini clients and the level 3 release, events, and administration. */
+    /** Jini calls outside a session: those of plain Jini clients, events, and administration. */
     JINI_CALLS(4235);
 
     /** The first port of the range. */

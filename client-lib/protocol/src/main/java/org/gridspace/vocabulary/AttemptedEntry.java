@@ -5,7 +5,7 @@ package org.gridspace.vocabulary;
  *
  * @param transaction the transaction that holds a claimed entry, or 0 for a dead one
  * @param failedAttempts the number of attempts that have failed so far
- * @param reason why the last attempt failed. A claimed entry has only the start of it, and none below feature level 7
+ * @param reason why the last attempt failed. A claimed entry has only the start of it
  */
 public record AttemptedEntry(FoundEntry entry, long transaction, int failedAttempts, String reason) {
     /** The start of the reason for an attempt that was lost with its session. It is stored, so it must not change. */

@@ -110,7 +110,8 @@ final class BatchWrite {
         return send(Reply.Begun.class, number -> new Request.Begin(number, 0, Long.MAX_VALUE))
                 .thenCompose(begun -> {
                     long transaction = begun.transaction();
-                    return write(parts, transaction, typeIds)
+                    return CompletableFuture.completedFuture(parts) // so that even an error in this thread aborts
+                            .thenCompose(all -> write(all, transaction, typeIds))
                             .thenCompose(written -> send(
                                             Reply.Committed.class,
                                             number -> Guards.over(

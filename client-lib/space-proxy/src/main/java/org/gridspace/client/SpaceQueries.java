@@ -15,7 +15,6 @@ import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.AttemptedEntry;
@@ -103,7 +102,6 @@ public final class SpaceQueries {
      * Returns the next page of the dead entries of a type and its subtypes, oldest first, or an empty list at the end.
      *
      * @param afterEntry the last entry of the previous page; 0 for none
-     * @throws RequestDenied if the space's feature level has no dead entries
      */
     public CompletableFuture<List<AttemptedEntry>> deadEntries(EntryType type, long afterEntry) {
         Session session = ClaimOperations.open(client);

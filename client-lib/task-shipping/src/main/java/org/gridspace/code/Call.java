@@ -65,17 +65,19 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
         }
         boolean isView = receiver != Relation.NONE || !hasReceiver && isRelated && owner.startsWith("java/util/");
         Set<Effect> effects = EnumSet.noneOf(Effect.class);
-        if (receiver != Relation.NONE) {
-            StatefulTools.effectOf(owner, name).ifPresent(effects::add);
+        Class<?> tool = receiver == Relation.NONE ? null : StatefulTools.named(owner);
+        if (tool != null) {
+            StatefulTools.effectOf(name, descriptor).ifPresent(effects::add);
         }
-        if (name.equals("<init>") && others.indexOf(Relation.SAME) == 1 && StatefulTools.isFeedingStream(owner)) {
+        if (name.equals("<init>") && others.indexOf(Relation.SAME) == 1 && StatefulTools.fedBy(owner) != null) {
+            tool = StatefulTools.fedBy(owner);
             use = VariableUse.WRITE;
             effects.add(Effect.ADVANCES);
         } else if (isRelated && (receiver == Relation.NONE || mayRead())) {
             effects.add(Effect.READS);
         }
         return new Result(
-                new VariableUsage(use, null, effects),
+                new VariableUsage(use, null, effects, tool),
                 isView && (!MethodNames.isCreating(name) || sharesElements()) ? Relation.PART : Relation.NONE);
     }
 
@@ -91,7 +93,7 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
 
     /** Returns whether the call makes a new collection or array of the same elements. */
     private boolean sharesElements() {
-        return owner.startsWith("java/util/") && !name.equals("toString");
+        return owner.startsWith("java/util/") && !name.equals("toString") && StatefulTools.named(owner) == null;
     }
 
     private boolean isJdk() {

@@ -3,6 +3,7 @@ package org.gridspace.code;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -29,13 +30,13 @@ final class CapturedValueLabels {
     private final Set<String> sentFields;
     private final SourceNames source = new SourceNames();
     private final List<String> entries = new ArrayList<>();
+    private final Set<Class<?>> advancedTools = new HashSet<>();
 
     /** Whether the task passes values to its function, as a mapping or a stage does. The next fields describe them. */
     private boolean hasInput;
 
     private @Nullable VariableUsage inputUsage;
     private @Nullable String inputName;
-    private boolean advancesTool;
 
     /** @param sentFields the keys of the fields that are sent for an enclosing object */
     CapturedValueLabels(Supplier<ReachableCode> code, ClassShippingRules rules, Set<String> sentFields) {
@@ -68,13 +69,15 @@ final class CapturedValueLabels {
         return entries.toArray(String[]::new);
     }
 
-    /** Returns whether the task {@linkplain VariableUsage#advancesTool advances a tool} in one of these variables. */
-    boolean advancesTool() {
-        return advancesTool;
+    /** Returns the classes of the tools that the task {@linkplain VariableUsage#advancesTool advances} in these variables. */
+    Set<Class<?>> advancedTools() {
+        return advancedTools;
     }
 
     private void add(String place, VariableUsage usage, String label) {
-        advancesTool |= usage.advancesTool();
+        if (usage.advancesTool() && usage.tool() != null) {
+            advancedTools.add(usage.tool());
+        }
         String where = place.startsWith(REDUCER) ? " in the reducer of a mapping" : "";
         entries.addAll(List.of(place, usage.total().name(), label + where));
     }

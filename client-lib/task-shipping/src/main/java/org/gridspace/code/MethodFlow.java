@@ -113,7 +113,8 @@ final class MethodFlow extends BasicInterpreter {
         }
         Site inner = found.site();
         boolean isInLambda = inner != null && inner.method().node().name.startsWith("lambda$");
-        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction), found.effects()));
+        usage = usage.or(new VariableUsage(
+                use, isInLambda ? inner : new Site(method, instruction), found.effects(), found.tool()));
     }
 
     private void note(AbstractInsnNode instruction, VariableUse use) {

@@ -61,11 +61,11 @@ final class TaskAnalysis {
     private final Map<List<Object>, String[]> labels = new ConcurrentHashMap<>();
     private final UnsentFieldWarnings unsentFields = new UnsentFieldWarnings(this);
     private final Map<Class<?>, Boolean> waits = new ConcurrentHashMap<>();
+    private final Set<Class<?>> advancedTools = new CopyOnWriteArraySet<>();
     private final Set<String> warnings = new CopyOnWriteArraySet<>();
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
     private @Nullable CodeJar jar;
-    private boolean advancesTool;
 
     /** The jars of all jobs that run these tasks, by the job's files. Such jobs may take turns to submit. */
     private final Map<Map<String, byte[]>, CodeJar> jars = new WeakHashMap<>();
@@ -275,14 +275,14 @@ final class TaskAnalysis {
         labels.computeIfAbsent(task.shape(), _ -> {
             var variables = new CapturedValueLabels(() -> code(rules), rules, usedFields.all());
             String[] found = variables.of(task, fields == null ? List.of() : fields.watchedFields());
-            advancesTool |= variables.advancesTool();
+            advancedTools.addAll(variables.advancedTools());
             return found;
         });
     }
 
-    /** Returns whether a task with {@linkplain #labels labels} {@linkplain VariableUsage#advancesTool advances a tool}. */
-    synchronized boolean advancesTool() {
-        return advancesTool;
+    /** Returns the {@linkplain CapturedValueLabels#advancedTools advanced tools} of the tasks that have {@linkplain #labels labels}. */
+    Set<Class<?>> advancedTools() {
+        return advancedTools;
     }
 
     /** Returns the current values of the static fields that the tasks use. */

@@ -235,7 +235,7 @@ public final class TaskPacker {
             TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {
         return hooks(kind, function, rules, blobs)
                 .carryingFiles(!kind.passesValues())
-                .advancingTools(kind.advancesTool());
+                .advancing(kind.advancedTools());
     }
 
     private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {

@@ -80,7 +80,7 @@ final class TaskWriteHooks implements WriteHooks {
     private boolean isProcessBound;
     private boolean sendsAllFields;
     private boolean mayCarryFiles;
-    private boolean advancesTools;
+    private Set<Class<?>> advancedTools = Set.of();
     private @Nullable Calendar ofFormat;
     private @Nullable String withoutSharedObjects;
     private TaskClasses included = TaskClasses.NONE;
@@ -113,9 +113,9 @@ final class TaskWriteHooks implements WriteHooks {
         return this;
     }
 
-    /** Sets whether {@linkplain StatefulTools tools} count as generators, which only one task may advance. */
-    TaskWriteHooks advancingTools(boolean advances) {
-        advancesTools = advances;
+    /** Sets the classes of the {@linkplain StatefulTools tools} that count as generators, which only one task may advance. */
+    TaskWriteHooks advancing(Set<Class<?>> tools) {
+        advancedTools = tools;
         return this;
     }
 
@@ -143,7 +143,7 @@ final class TaskWriteHooks implements WriteHooks {
         var hooks = new TaskWriteHooks(usedFields, rules, blobs);
         hooks.outerClass = outerClass;
         hooks.sendsAllFields = sendsAllFields;
-        hooks.advancesTools = advancesTools;
+        hooks.advancedTools = advancedTools;
         hooks.enclosingClasses.addAll(enclosingClasses);
         return hooks;
     }
@@ -258,7 +258,9 @@ final class TaskWriteHooks implements WriteHooks {
         if (object instanceof DateFormat format) {
             ofFormat = format.getCalendar(); // the next calendar in the graph, which each call of the format resets
         } else if (TaskRandomSeeder.isSequence(object.getClass())
-                || advancesTools && object != ofFormat && StatefulTools.includes(object)) {
+                || !advancedTools.isEmpty()
+                        && object != ofFormat
+                        && advancedTools.stream().anyMatch(tool -> tool.isInstance(object))) {
             generators.add(object);
         }
         if (AttachedStateCollector.mayHaveState(object)) {

@@ -11,8 +11,13 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * Describes what a task's code does with a variable, and where.
  *
  * @param site the first place with that use, or null if the code does not mention the variable
+ * @param tool the class of the {@linkplain StatefulTools tool} that the code uses in the variable, if any
  */
-record VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) {
+record VariableUsage(
+        VariableUse use,
+        @Nullable Site site,
+        Set<Effect> effects,
+        @Nullable Class<?> tool) {
     static final VariableUsage NONE = new VariableUsage(VariableUse.QUERY, null, Set.of());
 
     /** The usage by code that is not analyzed. */
@@ -20,6 +25,10 @@ record VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) 
 
     /** The usage by code in which the analysis loses track of the value. */
     static final VariableUsage ANY = new VariableUsage(VariableUse.WRITE, null, Set.of(Effect.READS));
+
+    VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) {
+        this(use, site, effects, null);
+    }
 
     /** The facts that tell scratch space from a value whose changes are meant to last. */
     enum Effect {
@@ -47,7 +56,7 @@ record VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) 
         Set<Effect> all = EnumSet.noneOf(Effect.class);
         all.addAll(effects);
         all.addAll(other.effects);
-        return new VariableUsage(main.use, main.site, all);
+        return new VariableUsage(main.use, main.site, all, tool == null ? other.tool : tool);
     }
 
     /** Returns the use by a whole task, once all of its code has been analyzed. */

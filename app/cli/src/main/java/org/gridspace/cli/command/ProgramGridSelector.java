@@ -280,7 +280,7 @@ final class ProgramGridSelector implements AutoCloseable {
         if (own != null && own.get() instanceof TemporarySpace temporary && temporary.hasLastingData()) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
-                    "the entries or named objects that the program has left are lost, because the grid had no space."
+                    "the entries, named objects, schedules or keys of `once` that the program has left are lost, because the grid had no space."
                             + " Start the space's host, and run the program again. " + OR_TEMPORARY);
         }
     }

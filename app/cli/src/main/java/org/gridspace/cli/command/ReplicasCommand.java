@@ -75,7 +75,13 @@ public final class ReplicasCommand extends BaseCommand {
     }
 
     private HostPeer chooseReplacement(ReplicaSet replicaSet, KnownHosts hosts) {
-        List<String> taken = members(replicaSet).stream().map(HostPeer::id).toList();
+        List<String> taken =
+                new ArrayList<>(members(replicaSet).stream().map(HostPeer::id).toList());
+        replicaSet.followers().stream()
+                .filter(follower -> replacement != null
+                        && !follower.votes()
+                        && follower.room().isLacking())
+                .forEach(refused -> taken.remove(refused.peer().id())); // its disk may have room by now
         List<HostPeer> free =
                 hosts.all().stream().filter(host -> !taken.contains(host.id())).toList();
         if (free.isEmpty()) {

@@ -29,8 +29,8 @@ import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what one command does to one file or folder of {@code --return}. It also runs on workers of the level 5
- * release, whose {@link GridFile} has no permissions. Confined to the command's thread, except for {@link Running}.
+ * Finds out what one command does to one file or folder of {@code --return}.
+ * Confined to the command's thread, except for {@link Running}.
  */
 final class OutputWatch {
     /** The digest of a folder. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes when a take has failed because the entry that it removed cannot be decoded. A worker can write such an
- * entry if the space is not secured or its host runs the level 3 release. The space still works after this failure, so
+ * entry if the space is not secured. The space still works after this failure, so
  * a master immediately sends another take request.
  */
 public final class UnusableEntryDetector {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A garbage collection message for a heap of shared objects. With it, a process (the
  * {@linkplain HeapStep#holder holder}) reports the nodes that it references, pins nodes or requests a collection. The
- * message is the last action of a {@link HeapStep} and never blocks. Requires a space at feature level 3.
+ * message is the last action of a {@link HeapStep} and never blocks.
  */
 public sealed interface HeapGcAction extends HeapStep.Wait {
     /** Returns the IDs of the affected nodes. IDs that are not in the heap are ignored. */

@@ -55,7 +55,7 @@ final class Outbox {
 
     /** Adds a request, to be sent by the next {@link #flush}. If this method throws, nothing has been added. */
     synchronized void add(Request request) {
-        if (fillBuffer.size() < FULL_BYTES) {
+        if (waiting.isEmpty() && fillBuffer.size() < FULL_BYTES) {
             RequestCodec.write(request, fillBuffer);
         } else {
             RequestCodec.write(request, new WireWriter(0)); // only the caller can be told that a request is invalid

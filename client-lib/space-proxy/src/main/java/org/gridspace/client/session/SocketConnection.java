@@ -177,8 +177,8 @@ final class SocketConnection implements Connection {
                 key.interestOpsOr(SelectionKey.OP_WRITE);
                 selector.wakeup();
             }
-        } catch (IOException | RuntimeException e) {
-            close();
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            close(); // the session sends the unanswered requests again
         }
     }
 
@@ -238,6 +238,8 @@ final class SocketConnection implements Connection {
                 hasUnwrittenBytes = true;
                 key.interestOpsOr(SelectionKey.OP_WRITE);
             }
+        } catch (OutOfMemoryError e) {
+            throw new IOException("there is no memory to encode a request", e);
         } catch (CancelledKeyException e) {
             throw new EOFException("the connection was closed");
         }

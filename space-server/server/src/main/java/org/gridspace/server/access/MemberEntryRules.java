@@ -283,7 +283,7 @@ final class MemberEntryRules implements EntryRules {
         return template;
     }
 
-    /** The name of a queue is a capability, so a template must contain it. Obsolete task classes have none. */
+    /** The name of a queue is a capability, so a template must contain it. */
     private boolean selectsLeasableTasks(EntryFields template) {
         return template.has("queue") || caller.controlsJobOf(template);
     }
