@@ -309,7 +309,9 @@ final class ConnectedGrid implements HostedGrid {
 
     @Override
     public void remove(Object object) {
-        named().synchronizers().remove(Objects.requireNonNull(object));
+        if (!named().shared().remove(Objects.requireNonNull(object))) {
+            named().synchronizers().remove(object);
+        }
     }
 
     @Override

@@ -210,8 +210,8 @@ public interface Grid extends AutoCloseable {
 
     /**
      * Returns the shared object with the given name. All programs that use this space, and all tasks that capture the
-     * object, see the same object. The first program that requests the object creates it. It is removed one minute
-     * after the last program has stopped using it.
+     * object, see the same object. The first program that requests the object creates it. It stays until a program
+     * {@linkplain #remove removes} it.
      *
      * <pre>{@code
      * class Scene extends SharedObject { int frame; synchronized void next() { frame++; } }
@@ -375,11 +375,12 @@ public interface Grid extends AutoCloseable {
     <T> T keep(T object);
 
     /**
-     * Removes a named map, queue or atomic variable with its contents, whether or not it is {@linkplain #keep kept}.
+     * Removes a named shared object, map, queue or atomic variable with its contents, whether or not it is {@linkplain #keep kept}.
      * Its operations then fail in all programs and tasks, and the next request for its name creates a new object.
      * Removing an object twice has no effect.
      *
-     * @param object a result of {@link #map}, {@link #queue}, {@link #atomicLong} or {@link #atomicReference}
+     * @param object a result of {@link #share}, {@link #handle}, {@link #map}, {@link #queue}, {@link #atomicLong} or
+     *     {@link #atomicReference}
      * @throws IllegalArgumentException if the object is not such a result of this grid
      * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached
      */

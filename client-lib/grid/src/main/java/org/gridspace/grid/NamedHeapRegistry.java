@@ -17,6 +17,7 @@ import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapLimits;
+import org.gridspace.wire.HeapRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,18 @@ final class NamedHeapRegistry {
         /** See {@link HeapCalls#renew}. */
         long renew(long leaseMillis) {
             return connection.calls.renew(connection.id, leaseMillis);
+        }
+
+        /** See {@link Grid#remove}. */
+        void remove() {
+            try {
+                renew(HeapRequest.RenewHeap.REMOVE);
+            } catch (HeapFailure e) {
+                if (e.reason() != HeapFailure.Reason.ENDED) {
+                    throw e;
+                }
+            }
+            heap().onRemoved();
         }
     }
 
@@ -173,6 +186,19 @@ final class NamedHeapRegistry {
                     + " requests that same object; create it with new instead");
         }
         return namedHeap.find(qualifiedName, calls, first);
+    }
+
+    /** Returns the root that is the given object, or null if that has no name of the given kind. */
+    @SuppressWarnings("ReferenceEquality") // a shared class may override equals
+    @Nullable
+    Root rootOf(String kind, Object object) {
+        for (var named : namedHeaps.entrySet()) {
+            Root root = named.getValue().root;
+            if (root != null && root.object == object && named.getKey().startsWith(kind + ":")) {
+                return root;
+            }
+        }
+        return null;
     }
 
     /** Returns the heaps that this program is using. */

@@ -69,6 +69,20 @@ final class NamedSharedObjects {
         return new ValueHandle<>(checked(name, Cell.class, root.object()), type);
     }
 
+    /** Removes a result of {@link #share} or {@link #handle}. Returns false for any other object. */
+    boolean remove(Object named) {
+        Object object = switch (named) {
+            case ObjectHandle<?> handle -> handle.root;
+            case ValueHandle<?> handle -> handle.cell;
+            default -> named;
+        };
+        NamedHeapRegistry.Root root = heaps.rootOf(KIND, object);
+        if (root != null) {
+            root.remove();
+        }
+        return root != null;
+    }
+
     private record ObjectHandle<T>(SharedHeap heap, HeapObject root, T object) implements GridHandle<T> {
         @Override
         public <R extends @Nullable Object> R read(Function<? super T, ? extends R> function) {

@@ -113,15 +113,7 @@ final class NamedSynchronizers {
 
     /** See {@link Grid#remove}. */
     void remove(Object handle) {
-        NamedHeapRegistry.Root root = rootOf(handle);
-        try {
-            root.renew(HeapRequest.RenewHeap.REMOVE);
-        } catch (HeapFailure e) {
-            if (e.reason() != HeapFailure.Reason.ENDED) {
-                throw e;
-            }
-        }
-        root.heap().onRemoved();
+        rootOf(handle).remove();
     }
 
     @SuppressWarnings("ReferenceEquality") // maps with the same contents are equal
@@ -133,7 +125,8 @@ final class NamedSynchronizers {
         }
         throw new IllegalArgumentException(
                 "cannot keep or remove this " + handle.getClass().getName()
-                        + "; pass the object that map, queue, atomicLong or atomicReference of this grid returns");
+                        + "; pass the object that map, queue, atomicLong or atomicReference of this grid returns."
+                        + " The result of share or handle can only be removed");
     }
 
     /** Ends the program's use of all named objects, and reports the changes that will be lost. */

@@ -86,7 +86,7 @@ public final class Workers {
     /**
      * Returns one worker in a Kubernetes pod. The pod gets one core and 2 GiB for each of its {@link #slots}, by default one.
      *
-     * @param image a container image with Java and a shell, such as {@code eclipse-temurin:21}
+     * @param image a container image with Java and a shell, such as {@code eclipse-temurin:25}
      * @param options options of {@code kubectl run}, such as {@code "--namespace", "batch"}
      * @return the workers
      */

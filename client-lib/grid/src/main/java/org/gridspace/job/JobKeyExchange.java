@@ -81,7 +81,7 @@ public final class JobKeyExchange {
             return KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(
-                    "a secured grid requires the Java module jdk.crypto.ec; add it to the runtime image", e);
+                    "a secured grid requires " + ALGORITHM + ", which this Java's security providers lack", e);
         }
     }
 

@@ -73,6 +73,20 @@ class NamedSharedObjectsTest {
     }
 
     @Test
+    void remove_aHandle_letsTheNextProgramCreateTheObject() throws IOException {
+        inAProcess(names -> count(names, 3, 4));
+
+        inAProcess(names -> {
+            assertThat(names.remove(new long[0])).isFalse();
+            assertThat(names.remove(names.handle("counts", long[].class, () -> new long[0])))
+                    .isTrue();
+            return "";
+        });
+
+        assertThat(inAProcess(names -> count(names, 5, 6))).isEqualTo("[5, 6]");
+    }
+
+    @Test
     void handle_ofAListWithTheProgramsObjects_hasThemInAnotherProcess() throws IOException {
         inAProcess(names -> play(names, 5));
 

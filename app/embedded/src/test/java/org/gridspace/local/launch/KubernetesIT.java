@@ -107,7 +107,7 @@ class KubernetesIT {
 
     private Shell launch(String name, String... options) throws IOException {
         var shell = new Shell(inside("exec sh"), Map.of(), line -> false);
-        shell.run(new Allocator.Kubernetes("eclipse-temurin:21", List.of(options), 2, 0).script(name, List.of()));
+        shell.run(new Allocator.Kubernetes("eclipse-temurin:25", List.of(options), 2, 0).script(name, List.of()));
         shell.answer();
         return shell;
     }
@@ -130,7 +130,7 @@ class KubernetesIT {
         await().untilAsserted(() -> assertThat(run(pods))
                 .as(shell.lastErrors())
                 .contains(
-                        "\"automountServiceAccountToken\": false", "\"cpu\": \"2\"", "Guaranteed", "eclipse-temurin:21")
+                        "\"automountServiceAccountToken\": false", "\"cpu\": \"2\"", "Guaranteed", "eclipse-temurin:25")
                 .contains("from-option", "\"team\": \"x\"", "\"pool\": \"batch\"", "nvidia.com/gpu")
                 .doesNotContain("stdin"));
         assertThat(run(new Allocator.Kubernetes("any", List.of("-nstrict"), 1, 0).whyWaiting("gridspace-1")))

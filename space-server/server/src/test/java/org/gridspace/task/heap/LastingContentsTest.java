@@ -89,6 +89,12 @@ class LastingContentsTest {
     }
 
     @Test
+    void sharedObject_evenInItsInitialState_lasts() {
+        assertThat(space.outlastsItsLease("share:visits", Cell::new, cell -> {}))
+                .isTrue();
+    }
+
+    @Test
     void latch_withACount_expires() {
         assertThat(space.outlastsItsLease("countDownLatch:l", () -> GridCountDownLatch.make(2), cell -> {}))
                 .isFalse();

@@ -33,7 +33,7 @@ import org.gridspace.entry.WholeNumbers;
  *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions. Groups take turns,
  *       and a claim can allow several entries of a group at a time. A new token retries only the claims of its class.
  *       Delayed entries can be made due or dead by a template.
- *   <li>A named map, queue or atomic value that holds something outlasts its lease. A space has at most 5,000 of them.
+ *   <li>A named shared object, map, queue or atomic value that holds something outlasts its lease. A space has at most 5,000 of them.
  *       A client can give back the entries of a take. Templates with the flag {@code EntryType.BY_VALUE} select what Java
  *       would select, or are refused. Work on the groups of a long backlog is done in steps.
  * </ol>
@@ -82,7 +82,7 @@ public final class FeatureLevel {
     /** The level from which large values may leave the heap. An older replica would run out of memory. */
     public static final int VALUES_ON_DISK = 8;
 
-    /** The first level at which a named map, queue or atomic value does not expire while it holds something. */
+    /** The first level at which a named shared object, map, queue or atomic value does not expire while it holds something. */
     public static final int LASTING_CONTENTS = 9;
 
     /** The first level at which the indexes of groups are extended, and their turns swept, in steps of a bounded size. */

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.gridspace.vocabulary.heap.HeapReference;
 
 /**
- * Recognizes the heaps of named maps, queues and atomic values, and whether they are empty. Each is built of the client's
- * class {@code Cell}, which has a value and a number. Nothing is deserialized. Stateless.
+ * Recognizes the heaps of named shared objects, maps, queues and atomic values, and whether they are empty. The last three are
+ * built of the client's class {@code Cell}, which has a value and a number. Nothing is deserialized. Stateless.
  */
 public final class NamedContents {
     private static final long ROOT = 1;
@@ -19,16 +19,19 @@ public final class NamedContents {
 
     private NamedContents() {}
 
-    /** Returns whether a heap's name is that of a map, a queue or an atomic value. */
+    /** Returns whether a heap's name is that of a shared object, a map, a queue or an atomic value. */
     public static boolean isContainer(String name) {
-        return Stream.of("map:", "queue:", "atomicLong:", "atomicReference:").anyMatch(name::startsWith);
+        return Stream.of("share:", "map:", "queue:", "atomicLong:", "atomicReference:")
+                .anyMatch(name::startsWith);
     }
 
-    /** Returns whether a heap is that of a map or queue with elements, or of an atomic value that is neither 0 nor null. */
+    /** Returns whether a heap is that of a shared object, of a map or queue with elements, or of an atomic value that is neither 0 nor null. */
     public static boolean holdsSomething(String name, HeapNodeTable nodes) {
         HeapNode root = nodes.get(ROOT);
         if (root == null || !isContainer(name)) {
             return false;
+        } else if (name.startsWith("share:")) {
+            return true; // only the program's supplier knows the initial state
         } else if (name.startsWith("map:")) {
             return hasMappings(root, nodes);
         }

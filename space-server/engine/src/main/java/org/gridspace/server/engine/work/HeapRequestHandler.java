@@ -235,7 +235,7 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<SessionState, 
         } else if (heaps.hasNoRoomToLast(request.name())) {
             return refused(
                     Refusal.LIMIT,
-                    "a space has room for 5,000 named maps, queues and atomic values, which stay while they hold something;"
+                    "a space has room for 5,000 named shared objects, maps, queues and atomic values, which stay while they hold something;"
                             + " remove unused ones with grid.remove, or use objects without a name");
         }
         HeapState heap = heaps.empty(request.proposed(), request.name());
