@@ -25,14 +25,18 @@ class ReplyReaderTest {
     private final CompletableFuture<String> returned = new CompletableFuture<>();
     private Session session;
 
-    /** A space that opens a session, and ends it at the next request. */
+    /** A space that opens a session, and ends it at the first request after the client's name. */
     private record SilentSpace(Consumer<Reply> client) implements InProcessSpace.ClientChannel {
         @Override
         public void send(List<Request> requests) {
-            client.accept(
-                    requests.get(0) instanceof Request.OpenSession
-                            ? new Reply.SessionOpened(Session.OPENING, 3 * HOUR)
-                            : new Reply.Farewell(0, CloseReason.SESSIONS_END, "the test is over"));
+            for (Request request : requests) {
+                client.accept(
+                        switch (request) {
+                            case Request.OpenSession _ -> new Reply.SessionOpened(Session.OPENING, 3 * HOUR);
+                            case Request.Introduce name -> new Reply.Done(name.sequence());
+                            default -> new Reply.Farewell(0, CloseReason.SESSIONS_END, "the test is over");
+                        });
+            }
         }
 
         @Override

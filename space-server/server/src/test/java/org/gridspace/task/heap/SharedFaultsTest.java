@@ -398,7 +398,7 @@ class SharedFaultsTest {
             return false;
         } catch (HeapFailure e) {
             assertThat(e.reason()).isEqualTo(HeapFailure.Reason.DEADLOCK);
-            assertThat(e).hasMessageEndingWith("these: " + Cell.class.getName());
+            assertThat(e).hasMessageContaining("the monitors of: " + Cell.class.getName() + ";");
             return true;
         } finally {
             first.exit();
