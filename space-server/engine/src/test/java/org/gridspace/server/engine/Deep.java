@@ -28,7 +28,7 @@ final class Deep {
 
     private static String record(Object value) {
         var text = new StringBuilder(value.getClass().getSimpleName()).append('(');
-        boolean isRefusal = value.getClass().getName().equals(CommandOutcome.Refused.class.getName());
+        boolean isRefusal = value.getClass().getSimpleName().equals(CommandOutcome.Refused.class.getSimpleName());
         try {
             for (RecordComponent component : value.getClass().getRecordComponents()) {
                 var accessor = component.getAccessor();
