@@ -37,6 +37,12 @@ public final class JvmHeapBudget {
      */
     private static final int GC_INTERVAL_FACTOR = 100;
 
+    /**
+     * HotSpot's serial collector leaves up to 5% of the old generation as garbage, except in one of this many full
+     * collections. That is more than the reserve of consumers, so a heap that seems to have used it is collected again.
+     */
+    private static final int COMPACTION_INTERVAL = 4;
+
     private final HeapProbe heap;
     private final long capacity;
     private final long step;
@@ -142,12 +148,16 @@ public final class JvmHeapBudget {
      */
     private void collect(long kept, long growth, LongSupplier tables) {
         long begun = heap.nanoTime();
-        heap.collect();
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < COMPACTION_INTERVAL && least > capacity * RESERVE_THRESHOLD; i++) {
+            heap.collect();
+            least = Math.min(least, heap.live());
+        }
         collectedNanos = heap.nanoTime();
         pauseNanos = GC_INTERVAL_FACTOR * (collectedNanos - begun);
         if (heap.collections() != collections) {
-            measured(kept, heap.live() - Math.min(growth, tables.getAsLong()), true);
-        } else if (!wasMeasured) { // Java 17 ignores the request while another thread compresses data.
+            measured(kept, least - Math.min(growth, tables.getAsLong()), true);
+        } else if (!wasMeasured) { // A JVM may ignore the request.
             measured(0, heap.live(), false);
         }
         exact = true; // or as exact as it can be

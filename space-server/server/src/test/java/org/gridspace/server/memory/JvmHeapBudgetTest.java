@@ -23,6 +23,7 @@ class JvmHeapBudgetTest {
         private long collections;
         private long nanos;
         private long tables;
+        private long uncompacted;
         private boolean obeys = true;
 
         @Override
@@ -49,7 +50,7 @@ class JvmHeapBudgetTest {
         public void collect() {
             if (obeys) {
                 garbage = 0;
-                left = live;
+                left = live + (collections % 4 == 1 ? 0 : uncompacted);
                 collections++;
             }
             nanos += PAUSE;
@@ -76,6 +77,15 @@ class JvmHeapBudgetTest {
             heap.garbage = Math.min(heap.garbage + size, CAPACITY - heap.live);
         }
         return now;
+    }
+
+    @Test
+    void roomForConsumers_althoughMostCollectionsLeaveGarbage_isThere() {
+        heap.live = CAPACITY * 91 / 100;
+        heap.uncompacted = CAPACITY * 5 / 100;
+
+        assertThat(room.hasRoomForConsumers(heap.live, 0, () -> 0, 100)).isTrue();
+        assertThat(heap.collections).isEqualTo(4);
     }
 
     @Test
