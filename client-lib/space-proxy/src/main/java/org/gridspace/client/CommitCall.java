@@ -74,9 +74,11 @@ final class CommitCall {
     static long requireOneRequest(int entries, long bytes) {
         if (bytes > MAX_BYTES || entries > RequestLimits.BATCH_ENTRIES) {
             throw new IllegalArgumentException(
-                    "too much data for one commit: " + entries + " entries totalling at least "
-                            + bytes + " bytes; the limits are " + RequestLimits.BATCH_ENTRIES + " entries and "
-                            + MAX_BYTES + " bytes");
+                    "too much data for one request: the results of a handler, or the Writes of one call, may have "
+                            + RequestLimits.BATCH_ENTRIES + " entries and " + (MAX_BYTES >> 20)
+                            + " MiB in total, and these "
+                            + entries
+                            + " entries exceed that. Use fewer at a time; a writeAll of plain entries has no such limit");
         }
         return bytes;
     }

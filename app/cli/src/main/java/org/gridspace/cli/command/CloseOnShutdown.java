@@ -5,10 +5,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.ExitDrain;
 import org.gridspace.server.chunk.ChunkDirectory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Closes a resource from a JVM shutdown hook (on SIGTERM or SIGINT) unless it was closed earlier. The hook stops
@@ -19,7 +21,6 @@ import org.gridspace.server.chunk.ChunkDirectory;
  * @param <T> the type of the resource
  */
 final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
-    // Logging configurations may use this name.
     private static final Logger LOG = System.getLogger(CloseOnShutdown.class.getName());
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -28,6 +29,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     private final Thread hook = new Thread(this::atExit, "gridspace-shutdown");
     private boolean closed; // guarded by this
     private volatile boolean exiting;
+    private volatile @Nullable BooleanSupplier failsAtExit;
 
     private CloseOnShutdown(T resource, boolean exitWithZero) {
         this.resource = resource;
@@ -50,6 +52,11 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     private static <T extends AutoCloseable> CloseOnShutdown<T> hooked(CloseOnShutdown<T> closing) {
         Runtime.getRuntime().addShutdownHook(closing.hook);
         return closing;
+    }
+
+    /** Sets a check that runs before the hook closes the resource. If it returns true, the process exits with a failure. */
+    void failAtExitIf(BooleanSupplier check) {
+        failsAtExit = check;
     }
 
     /** Returns the resource. */
@@ -82,6 +89,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     private void atExit() {
         exiting = true;
         ExitDrain.await(); // the resource may be the space or the workers of a program's consumers
+        boolean fails = hasFailed();
         var done = new CountDownLatch(1);
         DaemonThreads.start("gridspace-close", () -> {
             closeOnce();
@@ -97,8 +105,18 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (exitWithZero) {
-            Runtime.getRuntime().halt(ExitCode.DONE.number());
+        if (fails || exitWithZero) {
+            Runtime.getRuntime().halt((fails ? ExitCode.FAILED : ExitCode.DONE).number());
+        }
+    }
+
+    private boolean hasFailed() {
+        BooleanSupplier check = failsAtExit;
+        if (check == null) {
+            return false; // without the lock, which a slow close may hold
+        }
+        synchronized (this) {
+            return !closed && check.getAsBoolean();
         }
     }
 

@@ -99,6 +99,10 @@ final class JsonLines {
             String problem = String.valueOf(e.getOriginalMessage())
                     .replaceFirst("(?s) \\((start marker|for \\w+ start|not rec).*|: enable `.*", "");
             boolean isEncoding = problem.contains("Invalid UTF-8") || problem.contains("code 0)");
+            if (problem.contains("0xfeff")) {
+                problem =
+                        "the line has a byte order mark, which editors do not show; remove it, or write each file separately";
+            }
             throw new IllegalArgumentException("malformed JSON: " + problem + (isEncoding ? SAVE_AS_UTF8 : ""), e);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("malformed UTF-16" + SAVE_AS_UTF8, e);

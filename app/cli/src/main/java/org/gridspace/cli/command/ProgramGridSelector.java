@@ -39,6 +39,10 @@ final class ProgramGridSelector implements AutoCloseable {
 
     private static final int LOCAL_WORKERS = 2;
     private static final String OR_TEMPORARY = "For a space that ends with the program, pass --temporary-space";
+    private static final String LOST =
+            "the entries, named objects, schedules or keys of `once` that the program has left are lost,"
+                    + " because the grid had no space. Start the space's host, and run the program again. "
+                    + OR_TEMPORARY;
     private static final String MESSAGE_PREFIX = "gridspace run: ";
 
     /** The kind of space that a program gets if none is named. */
@@ -142,7 +146,7 @@ final class ProgramGridSelector implements AutoCloseable {
                     folders.sorted().filter(DataFolders::holdsData).findFirst();
             if (stored.isPresent()) {
                 throw new GridUnavailable("no space is running, but this machine stores one in " + stored.get()
-                        + "; start it with `gridspace space`. " + OR_TEMPORARY);
+                        + "; start it with `gridspace space NAME`. " + OR_TEMPORARY);
             }
         }
     }
@@ -188,6 +192,9 @@ final class ProgramGridSelector implements AutoCloseable {
                 err.flush();
             }
             CloseOnShutdown<TemporarySpace> own = CloseOnShutdown.of(TemporarySpace.start(network.network()));
+            if (preference == Preference.LASTING) { // the program may call System.exit, or get a signal
+                own.failAtExitIf(() -> reportsLoss(own.get(), err));
+            }
             try {
                 own.get().awaitRegistered(network.limit().longest());
                 return joined(command, lookup, own.get().name(), own, err);
@@ -197,6 +204,15 @@ final class ProgramGridSelector implements AutoCloseable {
                 throw e;
             }
         }
+    }
+
+    private static boolean reportsLoss(TemporarySpace space, PrintWriter err) {
+        boolean isLost = space.hasLastingData();
+        if (isLost) {
+            err.println(MESSAGE_PREFIX + LOST);
+            err.flush();
+        }
+        return isLost;
     }
 
     /**
@@ -278,10 +294,7 @@ final class ProgramGridSelector implements AutoCloseable {
     /** Fails if a program has left data in a temporary space that stands in for the grid's own, whose host may be down. */
     void requireNothingLost() {
         if (own != null && own.get() instanceof TemporarySpace temporary && temporary.hasLastingData()) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED,
-                    "the entries, named objects, schedules or keys of `once` that the program has left are lost, because the grid had no space."
-                            + " Start the space's host, and run the program again. " + OR_TEMPORARY);
+            throw new CommandFailedException(ExitCode.FAILED, LOST);
         }
     }
 

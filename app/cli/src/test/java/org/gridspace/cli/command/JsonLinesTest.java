@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,14 @@ class JsonLinesTest {
     void next_otherEncodingWithoutAMark_namesTheRemedy(String encoding) {
         assertThatThrownBy(() -> byteByByte("{\"city\":\"Zürich\"}", encoding).next())
                 .hasMessageEndingWith("save the input as UTF-8");
+    }
+
+    @Test
+    void next_markOfAJoinedFile_isNamed() throws IOException {
+        JsonLines lines = byteByByte("\uFEFF{}\n\uFEFF{}\n", "UTF-8");
+
+        assertThat(lines.next()).isEmpty();
+        assertThatThrownBy(lines::next).hasMessageContaining("byte order mark");
     }
 
     @ParameterizedTest

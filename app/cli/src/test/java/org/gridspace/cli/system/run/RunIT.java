@@ -124,6 +124,8 @@ class RunIT {
                         grid.typedSpace().write(new Order(1), TypedSpace.FOREVER);
                         if (args[0].equals("take")) {
                             grid.typedSpace().take(Query.of(Order.class), TypedSpace.FOREVER);
+                        } else if (args[0].equals("exit")) {
+                            System.exit(0);
                         }
                     }
                 }
@@ -131,12 +133,15 @@ class RunIT {
         String tracker = "--tracker=" + grid.trackerAddress();
 
         try (Launched left = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Checkout.java", "leave");
+                Launched exited = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Checkout.java", "exit");
                 Launched taken = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Checkout.java", "take");
                 Launched asked = Launched.gridspaceIn(
                         folder, List.of(), "run", tracker, "--temporary-space", "Checkout.java", "leave")) {
             assertThat(left.awaitExit(PATIENCE)).as("%s", left.err()).isOne();
             assertThat(runCounter(List.of(), tracker).awaitExit(PATIENCE)).isOne();
             assertThat(String.join("\n", left.err())).contains("are lost", "--temporary-space");
+            assertThat(exited.awaitExit(PATIENCE)).as("%s", exited.err()).isOne();
+            assertThat(String.join("\n", exited.err())).contains("are lost");
             assertThat(taken.awaitExit(PATIENCE)).as("%s", taken.err()).isZero();
             assertThat(asked.awaitExit(PATIENCE)).as("%s", asked.err()).isZero();
         }

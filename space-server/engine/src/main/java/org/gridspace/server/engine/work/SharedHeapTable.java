@@ -303,7 +303,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     static CommandOutcome.Refused unknown() {
         return new CommandOutcome.Refused(
                 Refusal.UNKNOWN_HEAP,
-                "the shared objects of this job or name do not exist, have expired or were removed");
+                "the shared objects of this job or name do not exist, have expired or were removed. Request a named object from the grid again");
     }
 
     DeadlineQueue deadlines() {
