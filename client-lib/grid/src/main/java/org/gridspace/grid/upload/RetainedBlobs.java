@@ -124,7 +124,8 @@ public final class RetainedBlobs implements AutoCloseable {
     }
 
     private static Hosts hostsOf(SpaceClient client, boolean failsFast) {
-        BlobClient blobClient = failsFast ? client.blobClient().retrying(nanos -> nanos < RETRY_NANOS) : client.blobClient();
+        BlobClient blobClient =
+                failsFast ? client.blobClient().retrying(nanos -> nanos < RETRY_NANOS) : client.blobClient();
         return new Hosts(client.address().spaceId(), blobClient);
     }
 

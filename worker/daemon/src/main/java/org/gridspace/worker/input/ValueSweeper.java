@@ -64,7 +64,8 @@ public final class ValueSweeper {
 
     static Hosts hostsOf(SpaceClient client) {
         return blob -> {
-            try (ChunkFetcher fetcher = client.blobClient().retrying(nanos -> false).fetcher()) {
+            try (ChunkFetcher fetcher =
+                    client.blobClient().retrying(nanos -> false).fetcher()) {
                 fetcher.request(List.of(blob.root()), RESEND_MILLIS);
                 fetcher.next();
                 return false;

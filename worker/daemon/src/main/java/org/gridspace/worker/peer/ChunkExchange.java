@@ -117,7 +117,8 @@ public final class ChunkExchange implements AutoCloseable {
                 var download = new Download(chunks, bytesFromHosts, bytesFromPeers);
                 var others = otherHolders(directory, addresses, listener);
                 download.run(
-                        client.blobClient(), new PeerSelector(others, network.identity(), download, bannedByJob.get(job)));
+                        client.blobClient(),
+                        new PeerSelector(others, network.identity(), download, bannedByJob.get(job)));
             }
             isComplete = true;
             return share;
