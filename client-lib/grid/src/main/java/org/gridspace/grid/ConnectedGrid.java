@@ -303,15 +303,18 @@ final class ConnectedGrid implements HostedGrid {
 
     @Override
     public <T> T keep(T object) {
-        named().synchronizers().keep(Objects.requireNonNull(object));
+        named().heaps().keep(Objects.requireNonNull(object));
         return object;
     }
 
     @Override
     public void remove(Object object) {
-        if (!named().shared().remove(Objects.requireNonNull(object))) {
-            named().synchronizers().remove(object);
-        }
+        named().heaps().remove(Objects.requireNonNull(object));
+    }
+
+    @Override
+    public void removeShared(String name) {
+        named().shared().remove(name);
     }
 
     @Override

@@ -102,6 +102,11 @@ public abstract class ForwardingGrid implements Grid {
     }
 
     @Override
+    public void removeShared(String name) {
+        grid.removeShared(name);
+    }
+
+    @Override
     public GridExecutor executor(String job, JobOptions options) {
         return grid.executor(job, options);
     }

@@ -366,7 +366,8 @@ public interface Grid extends AutoCloseable {
      * }</pre>
      *
      * @param <T> the type of the object
-     * @param object a result of {@link #map}, {@link #queue}, {@link #atomicLong} or {@link #atomicReference}
+     * @param object a result of {@link #map}, {@link #queue}, {@link #atomicLong} or {@link #atomicReference}; a result of
+     *     {@link #share} or {@link #handle} is accepted too, but stays anyway
      * @return the same object
      * @throws IllegalArgumentException if the object is not such a result of this grid
      * @throws org.gridspace.task.heap.HeapFailure if the object has been removed, if the space already keeps 5,000
@@ -385,6 +386,15 @@ public interface Grid extends AutoCloseable {
      * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached
      */
     void remove(Object object);
+
+    /**
+     * Removes the object that {@link #share} and {@link #handle} return for a name, like {@link #remove}. The object is not read, so
+     * this also works after its class has changed. Has no effect if there is no such object.
+     *
+     * @param name the name of the object
+     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached
+     */
+    void removeShared(String name);
 
     /**
      * Starts a job with the {@linkplain JobOptions#standard default options}.

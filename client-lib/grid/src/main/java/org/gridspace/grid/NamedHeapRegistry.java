@@ -64,12 +64,25 @@ final class NamedHeapRegistry {
             return connection.heap;
         }
 
-        /** See {@link HeapCalls#renew}. */
-        long renew(long leaseMillis) {
-            return connection.calls.renew(connection.id, leaseMillis);
+        /** Returns this grid's only handle of a type for the object, by which {@link #rootOf} recognizes the object. */
+        @SuppressWarnings("unchecked") // the name's kind and the type determine the handle's class
+        <H> H handle(Class<?> type, Supplier<H> first) {
+            return (H) connection.handles.computeIfAbsent(type, absent -> first.get());
         }
 
-        /** See {@link Grid#remove}. */
+        @SuppressWarnings("ReferenceEquality") // maps with the same contents are equal, and a shared class may override equals
+        private boolean isReachedBy(Object result) {
+            return object == result || connection.handles.values().stream().anyMatch(handle -> handle == result);
+        }
+    }
+
+    /** An open heap, and the handles through which the program uses its root. */
+    record Connection(HeapId id, HeapCalls calls, SharedHeap heap, Map<Class<?>, Object> handles) {
+        /** See {@link HeapCalls#renew}. */
+        long renew(long leaseMillis) {
+            return calls.renew(id, leaseMillis);
+        }
+
         void remove() {
             try {
                 renew(HeapRequest.RenewHeap.REMOVE);
@@ -78,12 +91,9 @@ final class NamedHeapRegistry {
                     throw e;
                 }
             }
-            heap().onRemoved();
+            heap.onRemoved();
         }
     }
-
-    /** An open heap. */
-    record Connection(HeapId id, HeapCalls calls, SharedHeap heap) {}
 
     /** The state of one name in this process. */
     private final class NamedHeap {
@@ -143,7 +153,7 @@ final class NamedHeapRegistry {
                     HeapCalls heapCalls = calls.get();
                     HeapId id = heapCalls.find(name, HeapLimits.LEASE_MILLIS);
                     current = new Connection(
-                            id, heapCalls, SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS));
+                            id, heapCalls, SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS), new ConcurrentHashMap<>());
                     connection = current;
                 }
                 return current;
@@ -188,17 +198,30 @@ final class NamedHeapRegistry {
         return namedHeap.find(qualifiedName, calls, first);
     }
 
-    /** Returns the root that is the given object, or null if that has no name of the given kind. */
-    @SuppressWarnings("ReferenceEquality") // a shared class may override equals
-    @Nullable
-    Root rootOf(String kind, Object object) {
-        for (var named : namedHeaps.entrySet()) {
-            Root root = named.getValue().root;
-            if (root != null && root.object == object && named.getKey().startsWith(kind + ":")) {
-                return root;
-            }
-        }
-        return null;
+    /** See {@link Grid#keep}. */
+    void keep(Object result) {
+        rootOf(result).connection.renew(HeapRequest.RenewHeap.KEEP);
+    }
+
+    /** See {@link Grid#remove}. */
+    void remove(Object result) {
+        rootOf(result).connection.remove();
+    }
+
+    /** Removes the object with the given name without reading it. The parameters are those of {@link #root}. */
+    void remove(String kind, String name, Supplier<HeapCalls> calls) {
+        checkName(name);
+        String qualifiedName = kind + ":" + name;
+        namedHeaps.computeIfAbsent(qualifiedName, absent -> new NamedHeap()).open(qualifiedName, calls).remove();
+    }
+
+    private Root rootOf(Object result) {
+        return namedHeaps.values().stream()
+                .map(named -> named.root)
+                .filter(root -> root != null && root.isReachedBy(result))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("cannot keep or remove this " + result.getClass().getName()
+                        + "; pass the object that share, handle, map, queue, atomicLong or atomicReference of this grid returns"));
     }
 
     /** Returns the heaps that this program is using. */

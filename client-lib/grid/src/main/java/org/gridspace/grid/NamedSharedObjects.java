@@ -59,28 +59,19 @@ final class NamedSharedObjects {
         Supplier<HeapCalls> calls = () -> HeapCalls.plain(space, CallerFinder.callerClass(), type, heaps::ownerKey);
         if (HeapObject.class.isAssignableFrom(type)) {
             NamedHeapRegistry.Root root = heaps.root(KIND, name, calls, () -> (HeapObject) SharedHeap.makePlain(first));
-            return new ObjectHandle<>(root.heap(), root.object(), checked(name, type, root.object()));
+            return root.handle(type, () -> new ObjectHandle<>(root.heap(), root.object(), checked(name, type, root.object())));
         }
         NamedHeapRegistry.Root root = heaps.root(KIND, name, calls, () -> {
             var cell = new Cell();
             cell.value(first.get());
             return cell;
         });
-        return new ValueHandle<>(checked(name, Cell.class, root.object()), type);
+        return root.handle(type, () -> new ValueHandle<>(checked(name, Cell.class, root.object()), type));
     }
 
-    /** Removes a result of {@link #share} or {@link #handle}. Returns false for any other object. */
-    boolean remove(Object named) {
-        Object object = switch (named) {
-            case ObjectHandle<?> handle -> handle.root;
-            case ValueHandle<?> handle -> handle.cell;
-            default -> named;
-        };
-        NamedHeapRegistry.Root root = heaps.rootOf(KIND, object);
-        if (root != null) {
-            root.remove();
-        }
-        return root != null;
+    /** See {@link Grid#removeShared}. */
+    void remove(String name) {
+        heaps.remove(KIND, name, () -> HeapCalls.named(space, CallerFinder.callerClass()));
     }
 
     private record ObjectHandle<T>(SharedHeap heap, HeapObject root, T object) implements GridHandle<T> {

@@ -38,11 +38,6 @@ final class NamedSynchronizers {
     private final RemoteSpace space;
     private final NamedHeapRegistry heaps;
 
-    /** The objects that can be kept, by kind and name. */
-    private final Map<String, Keepable> keepables = new ConcurrentHashMap<>();
-
-    private record Keepable(NamedHeapRegistry.Root root, Object handle) {}
-
     NamedSynchronizers(RemoteSpace space, NamedHeapRegistry heaps) {
         this.space = space;
         this.heaps = heaps;
@@ -52,16 +47,9 @@ final class NamedSynchronizers {
         return (Cell) root(kind, name, first).object();
     }
 
-    /** Returns the only handle that this grid has for an object, by which {@link #keep} recognizes the object. */
-    @SuppressWarnings("unchecked") // the kind determines the handle's class
     private <T> T keepable(String kind, String name, Supplier<Cell> first, Function<Cell, T> handles) {
         NamedHeapRegistry.Root root = root(kind, name, first);
-        var made = new Keepable(root, handles.apply((Cell) root.object()));
-        return (T) keepables.merge(
-                        kind + ":" + name,
-                        made,
-                        (known, same) -> known.root.object().equals(root.object()) ? known : made)
-                .handle;
+        return root.handle(Cell.class, () -> handles.apply((Cell) root.object()));
     }
 
     private NamedHeapRegistry.Root root(String kind, String name, Supplier<Cell> first) {
@@ -104,29 +92,6 @@ final class NamedSynchronizers {
 
     <E> BlockingQueue<E> queue(String name, int capacity) {
         return keepable("queue", name, () -> GridQueue.make(capacity), GridQueue<E>::new);
-    }
-
-    /** See {@link Grid#keep}. */
-    void keep(Object handle) {
-        rootOf(handle).renew(HeapRequest.RenewHeap.KEEP);
-    }
-
-    /** See {@link Grid#remove}. */
-    void remove(Object handle) {
-        rootOf(handle).remove();
-    }
-
-    @SuppressWarnings("ReferenceEquality") // maps with the same contents are equal
-    private NamedHeapRegistry.Root rootOf(Object handle) {
-        for (Keepable each : keepables.values()) {
-            if (each.handle == handle) {
-                return each.root;
-            }
-        }
-        throw new IllegalArgumentException(
-                "cannot keep or remove this " + handle.getClass().getName()
-                        + "; pass the object that map, queue, atomicLong or atomicReference of this grid returns."
-                        + " The result of share or handle can only be removed");
     }
 
     /** Ends the program's use of all named objects, and reports the changes that will be lost. */

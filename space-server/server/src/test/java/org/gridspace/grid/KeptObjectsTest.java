@@ -59,7 +59,7 @@ class KeptObjectsTest {
 
     @Test
     void map_thatAnEarlierProgramHasKept_hasItsContents() throws Exception {
-        names.keep(names.map("visits"));
+        heaps.keep(names.map("visits"));
         names.map("visits").put("home", 1);
         endProgram();
         startProgram();
@@ -71,16 +71,16 @@ class KeptObjectsTest {
     @Test
     void remove_ofAKeptMap_failsItsHandleAndFreesItsName() throws Exception {
         Map<String, Integer> visits = names.map("visits");
-        names.keep(visits);
+        heaps.keep(visits);
         for (int i = 0; i < 20; i++) { // so that its monitor is cached
             visits.put("home", i);
         }
 
-        names.remove(visits);
-        names.remove(visits);
+        heaps.remove(visits);
+        heaps.remove(visits);
 
         assertThat(leave()).isEmpty();
-        assertThatThrownBy(() -> names.keep(visits)).hasMessageContaining("removed");
+        assertThatThrownBy(() -> heaps.keep(visits)).hasMessageContaining("removed");
         assertThatThrownBy(() -> visits.get("home")).hasMessageContaining("removed");
         assertThat(names.map("visits")).isEmpty();
         assertThatThrownBy(() -> visits.put("home", 1)).hasMessageContaining("removed");
@@ -104,7 +104,7 @@ class KeptObjectsTest {
     void keep_ofAnotherObject_saysWhatCanBeKept() {
         names.map("visits");
 
-        assertThatThrownBy(() -> names.keep(Map.of()))
+        assertThatThrownBy(() -> heaps.keep(Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("atomicLong");
     }

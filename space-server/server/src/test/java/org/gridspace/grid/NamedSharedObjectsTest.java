@@ -76,12 +76,15 @@ class NamedSharedObjectsTest {
     void remove_aHandle_letsTheNextProgramCreateTheObject() throws IOException {
         inAProcess(names -> count(names, 3, 4));
 
-        inAProcess(names -> {
-            assertThat(names.remove(new long[0])).isFalse();
-            assertThat(names.remove(names.handle("counts", long[].class, () -> new long[0])))
-                    .isTrue();
-            return "";
-        });
+        var heaps = new NamedHeapRegistry(Identity.ANONYMOUS, null);
+        try {
+            Object handle = new NamedSharedObjects(space, heaps).handle("counts", long[].class, () -> new long[0]);
+            assertThatThrownBy(() -> heaps.remove(new long[0])).isInstanceOf(IllegalArgumentException.class);
+            heaps.keep(handle);
+            heaps.remove(handle);
+        } finally {
+            heaps.forget();
+        }
 
         assertThat(inAProcess(names -> count(names, 5, 6))).isEqualTo("[5, 6]");
     }
@@ -104,6 +107,20 @@ class NamedSharedObjectsTest {
         assertThatThrownBy(() -> inAProcess(names -> scene(names, later)))
                 .hasMessageContaining("the shared class Scene has different fields")
                 .hasMessageContaining("same version");
+    }
+
+    @Test
+    void remove_byNameAfterTheClassHasChanged_letsTheNewClassCreateTheObject() throws Exception {
+        Class<?> first = compiled("first", "int n;");
+        Class<?> later = compiled("later", "int n, more;");
+        inAProcess(names -> scene(names, first));
+
+        assertThat(inAProcess(names -> {
+            assertThatThrownBy(() -> scene(names, later)).hasMessageContaining("removeShared");
+            names.remove("scene");
+            names.remove("absent");
+            return scene(names, later);
+        })).isEqualTo("Scene");
     }
 
     /** The master of a job does this when its tasks use the object. */

@@ -48,7 +48,7 @@ final class FieldList {
         if (!remoteType.equals(type)) {
             throw new IllegalArgumentException("the shared class " + SharedClassDescriptor.className(type)
                     + " has different fields in the program that shared the object; run all programs"
-                    + " with the same version of the class, or use a different name");
+                    + " with the same version of the class, use a different name, or discard the object with grid.removeShared");
         }
     }
 
