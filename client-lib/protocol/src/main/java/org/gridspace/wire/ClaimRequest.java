@@ -94,7 +94,22 @@ public sealed interface ClaimRequest extends Operation {
             /** The attempt counts, and the entry is dead even if it has attempts left. */
             REJECTED,
             /** No attempt counts, and the request has the delay. */
-            POSTPONED
+            POSTPONED,
+            /** Like {@link #POSTPONED}, for an entry that the client could not read. The claim does not count toward a limit. */
+            UNREAD;
+
+            /** Returns whether the entry loses an attempt. */
+            public boolean usesAttempt() {
+                return this != POSTPONED && this != UNREAD;
+            }
+        }
+
+        /** The first protocol version and feature level with {@link Kind#UNREAD}. */
+        public static final int UNREAD_SINCE = 9;
+
+        @Override
+        public int since() {
+            return kind == Kind.UNREAD ? UNREAD_SINCE : ClaimRequest.super.since();
         }
 
         @Override
@@ -201,7 +216,7 @@ public sealed interface ClaimRequest extends Operation {
             LIMIT,
             PAUSE,
             RESUME,
-            /** Makes the entries that wait for a retry due. They keep their failed attempts. */
+            /** Makes the entries that wait for a retry due. Only stored logs have it; clients send {@link EndDelay}. */
             RETRY
         }
 

@@ -35,7 +35,8 @@ class NumbersTest {
                         ClaimRequest.Release.Kind.FAILED,
                         ClaimRequest.Release.Kind.FAILED_WITH_DELAY,
                         ClaimRequest.Release.Kind.REJECTED,
-                        ClaimRequest.Release.Kind.POSTPONED);
+                        ClaimRequest.Release.Kind.POSTPONED,
+ClaimRequest.Release.Kind.UNREAD);
     }
 
     @Test

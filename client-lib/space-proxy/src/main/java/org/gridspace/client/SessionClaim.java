@@ -43,6 +43,7 @@ final class SessionClaim<T> implements Claim<T> {
     private final RetryPolicy retry;
     private final AtomicBoolean isDecided = new AtomicBoolean();
     private volatile @Nullable T entry;
+    private volatile boolean isOfOtherVersion;
 
     SessionClaim(
             Session session, @Nullable Guards guards, AttemptedEntry claimed, PackedEntry packed, RetryPolicy retry) {
@@ -61,7 +62,8 @@ final class SessionClaim<T> implements Claim<T> {
             entry = query.unpackWhole(packed);
             return null;
         } catch (RuntimeException | Error e) {
-            if (QuerySet.isOfOtherVersion(e)) {
+            isOfOtherVersion = QuerySet.isOfOtherVersion(e);
+            if (isOfOtherVersion) {
                 return new Verdict.Postponed(String.valueOf(e.getMessage()), OTHER_VERSION_MILLIS, false);
             }
             String reason =
@@ -216,6 +218,11 @@ final class SessionClaim<T> implements Claim<T> {
     /** Returns whether a commit leaves at once, so that no later request of the session can overtake it. */
     boolean canSendAtOnce(CommitCall commit) {
         return commit.types().stream().allMatch(type -> session.typeIds().known(type) != null);
+    }
+
+    /** Returns the kind of release that postpones the entry. Those of another version return without end, so they must not use up a limit. */
+    Release.Kind postponement() {
+        return isOfOtherVersion && session.version() >= Release.UNREAD_SINCE ? Release.Kind.UNREAD : Release.Kind.POSTPONED;
     }
 
     /** Fails this attempt. */

@@ -169,7 +169,7 @@ final class Settlement<T> extends OpenClaim {
             consumer.log.warn("postpones " + claim + ": " + SessionClaim.cleaned(verdict.reason()));
         }
         // After a delay of zero, the entry would keep all others waiting.
-        return claim.send(Release.Kind.POSTPONED, Math.max(1, verdict.delayMillis()), verdict.reason());
+        return claim.send(claim.postponement(), Math.max(1, verdict.delayMillis()), verdict.reason());
     }
 
     private void warnOfLoss(String why) {

@@ -142,4 +142,19 @@ class RenamedFieldsTest extends ConsumerRig {
         assertThat(space.claim(newer, Retry.DEFAULT, LONG).orElseThrow().attempt())
                 .isOne();
     }
+
+    @Test
+    void consumer_ofAnOlderVersionUnderALimit_spendsItOnTheEntriesThatItCanHandle() throws Exception {
+        Query<Narrow> query = writeAs(new Payment("a", 990), Narrow.class);
+        writeAs(new Payment("b", 990), Narrow.class);
+        space.write(new Narrow("c"), TypedSpace.FOREVER);
+        space.write(new Narrow("d"), TypedSpace.FOREVER);
+        space.limit(Narrow.class, 1, Duration.ofDays(1));
+
+        EntryConsumer consumer = space.consume(query, 2, entry -> List.of(new Done(1)));
+        awaitDone(1);
+        consumer.close();
+
+        assertThat(space.claim(query, Retry.DEFAULT, NOW)).as("a claim beyond the limit").isEmpty();
+    }
 }

@@ -29,7 +29,7 @@ final class ReleaseFitter {
 
     private Release withFittingReason(Release release) {
         String reason = release.reason();
-        boolean isShared = release.kind() != Release.Kind.POSTPONED // its reason is appended to the last failure's
+        boolean isShared = release.kind().usesAttempt() // any other reason is appended to the last failure's
                 && memory.usage().hasReason(reason);
         if (isShared || fits(reason, COMPLETE_REASONS_DIVISOR)) {
             return release;

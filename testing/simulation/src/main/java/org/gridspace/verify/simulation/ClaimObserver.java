@@ -119,7 +119,7 @@ final class ClaimObserver {
                     switch (release.kind()) {
                         case FAILED, FAILED_WITH_DELAY -> Ending.FAILED;
                         case REJECTED -> Ending.REJECTED;
-                        case POSTPONED -> Ending.POSTPONED;
+                        case POSTPONED, UNREAD -> Ending.POSTPONED;
                     });
         } else if (request instanceof ClaimRequest.Revive && outcome instanceof CommandOutcome.Committed removed) {
             for (long id : removed.entryIds()) {

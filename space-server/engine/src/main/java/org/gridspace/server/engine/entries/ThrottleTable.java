@@ -47,6 +47,10 @@ public final class ThrottleTable {
             return isEmpty() ? atMillis + (periodMillis - credit + claims - 1) / claims : SpaceTime.NEVER;
         }
 
+        Row withOneMoreToken() {
+            return new Row(isPaused, claims, periodMillis, Math.min(claims * periodMillis, credit + periodMillis), atMillis);
+        }
+
         /** Returns the row after some time has passed and some tokens have been spent. */
         Row after(long elapsedMillis, int tokens, long nowMillis) {
             long full = Math.min(
@@ -151,6 +155,18 @@ public final class ThrottleTable {
                 nextTokenMillis = Math.min(nextTokenMillis, spent.nextTokenMillis());
             }
         }
+    }
+
+    /** Returns the token of a claim to each limit of its type. */
+    public void refund(TypeNode type) {
+        for (EntryType.Level level : type.type().levels()) {
+            Row row = rows.getOrDefault(level.className(), Row.NONE);
+            if (row.claims() > 0) {
+                rows.put(level.className(), row.withOneMoreToken());
+                opened.add(level.className());
+            }
+        }
+        findNextToken();
     }
 
     /** Returns the time at which an empty bucket next has a token. */

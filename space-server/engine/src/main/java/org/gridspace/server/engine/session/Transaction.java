@@ -65,7 +65,7 @@ public final class Transaction extends EntryLockOwner {
                 long delayMillis,
                 String reason,
                 long nowMillis) {
-            boolean counts = kind != ClaimRequest.Release.Kind.POSTPONED;
+            boolean counts = kind.usesAttempt();
             int failed = (int) Math.min(Integer.MAX_VALUE - 1L, before.failedAttempts() + (counts ? 1L : 0));
             if (kind == ClaimRequest.Release.Kind.REJECTED || counts && failed >= retry.attempts()) {
                 return new AttemptTable.Row(failed, reason, AttemptTable.Row.DEAD);

@@ -104,13 +104,17 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<SessionState
                 || request.reason().isEmpty()
                 || request.reason().length() > RequestLimits.REASON_CHARS) {
             return refused(Refusal.BAD_REQUEST, "the release of a claim has an invalid delay or reason");
+        } else if (state.context().level() < request.since()) {
+            return refused(Refusal.BAD_REQUEST, "this release of a claim requires feature level " + request.since());
         }
         long id = transaction.claim().entryId();
-        if (request.kind() != ClaimRequest.Release.Kind.POSTPONED
+        if (request.kind().usesAttempt()
                 && store.table().contains(id)) {
             store.typeOf(id)
                     .statistics()
                     .failedBy(session.number(), state.context().nowMillis());
+        } else if (request.kind() == ClaimRequest.Release.Kind.UNREAD && store.table().contains(id)) {
+            store.throttles().refund(store.typeOf(id));
         }
         state.terminations().releaseClaim(transaction, request.kind(), request.delayMillis(), request.reason());
         state.terminations().abort(transaction);

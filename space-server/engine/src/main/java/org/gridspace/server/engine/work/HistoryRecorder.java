@@ -107,7 +107,7 @@ public final class HistoryRecorder {
             long id, @Nullable Transaction claim, ClaimRequest.Release.Kind how, String reason, AttemptTable.Row row) {
         Story.Kind kind = switch (how) {
             case FAILED, FAILED_WITH_DELAY -> Story.Kind.FAILED;
-            case POSTPONED -> Story.Kind.POSTPONED;
+            case POSTPONED, UNREAD -> Story.Kind.POSTPONED;
             case REJECTED -> Story.Kind.REJECTED;
         };
         append(kind, id, actor, claim, row.isDelayed() ? row.dueMillis() - context.nowMillis() : 0, reason);

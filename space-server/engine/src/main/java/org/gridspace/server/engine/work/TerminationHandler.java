@@ -265,7 +265,7 @@ public final class TerminationHandler {
         if (row.isDead()) {
             store.attempts().markDeath(id, context.nowMillis());
         } else if (row.isDelayed()
-                && kind != ClaimRequest.Release.Kind.POSTPONED
+                && kind.usesAttempt()
                 && context.level() >= FeatureLevel.WAITING_ENTRIES) {
             store.attempts().markRetrying(id);
         }
