@@ -4,37 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
 import org.gridspace.discovery.FoundMember;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.MemberInfo;
 
-/** Renders the tracker's HTTP page {@code /peers}, which lists the registered members as JSON. Thread-safe. */
-final class PeersPage implements LocalHttp.Page {
+/** Renders the tracker's HTTP page {@code /peers}, which lists the registered members as JSON. Stateless. */
+final class PeersPage {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final MemberSource source;
-
-    /** Supplies the members to list. */
-    interface MemberSource {
-        List<FoundMember> members() throws IOException;
-    }
-
-    PeersPage(MemberSource source) {
-        this.source = source;
-    }
-
-    @Override
-    public String type() {
-        return "application/json";
-    }
-
-    @Override
-    public byte[] content() throws IOException {
-        return json(source.members());
-    }
+    private PeersPage() {}
 
     static byte[] json(List<FoundMember> members) throws JsonProcessingException {
         ObjectNode all = JSON.createObjectNode();

@@ -1,5 +1,6 @@
 package org.gridspace.tracker;
 
+import org.gridspace.keys.ServicePort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
@@ -99,7 +99,7 @@ final class TrackerPort implements AutoCloseable {
                 .bind(host, wanted)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw LocalHttp.taken(host.getHostAddress(), wanted, bound.cause());
+            throw ServicePort.taken(host.getHostAddress(), wanted, bound.cause());
         }
         port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
         return bound.channel();

@@ -21,7 +21,6 @@ import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.JeriExport;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.Registrations;
 import org.gridspace.discovery.RemoteCheckServer;
@@ -114,7 +113,11 @@ public final class TrackerServer implements AutoCloseable {
             Function<MemberView, Map<String, Topic>> topics,
             Deque<CloseAction> closeActions)
             throws IOException {
-        LocalHttp http = config.httpPort() != 0 || canServe() ? http(config, closeActions) : null;
+        PageServer http = null;
+        if (config.httpPort() != 0 || canServe()) {
+            http = new PageServer(config.host(), config.httpPort(), config.identity(), port.threads);
+            closeActions.push(publishProxyClasses(http)::close);
+        }
         Path registrations = null;
         if (config.data() != null) {
             DataDirectory data = DataDirectory.open(config.data());
@@ -141,7 +144,7 @@ public final class TrackerServer implements AutoCloseable {
         port.serve(new TrackerPort.Services(service, calls, runner));
         if (http != null) {
             ServiceRegistrar registrar = service.registrar();
-            http.serve("/peers", new PeersPage(() -> members(registrar)));
+            http.serve("/peers", new PageServer.Page("application/json", () -> PeersPage.json(members(registrar))));
         }
         LOG.log(
                 Level.INFO,
@@ -155,32 +158,23 @@ public final class TrackerServer implements AutoCloseable {
         DaemonThreads.start("gridspace-destroy", () -> close(closeActions, closed));
     }
 
-    /** Returns whether Jackson is available. A modular application has it only if a module requires it. */
+    /** Returns whether Jackson and Netty's HTTP codec are available. A modular application has them only if a module requires them. */
     private static boolean canServe() {
         try {
             Class.forName("com.fasterxml.jackson.databind.ObjectMapper", false, TrackerServer.class.getClassLoader());
+            Class.forName("io.netty.handler.codec.http.HttpVersion", false, TrackerServer.class.getClassLoader());
             return true;
         } catch (ClassNotFoundException e) {
             return false;
         }
     }
 
-    private static LocalHttp http(TrackerConfig config, Deque<CloseAction> closeActions) throws IOException {
-        LocalHttp http = LocalHttp.start(config.host(), config.httpPort(), config.identity());
-        closeActions.push(http::close);
-        closeActions.push(publishProxyClasses(http)::close);
-        return http;
-    }
-
     /** A Jini service on an older Java, such as Outrigger, downloads the proxy classes of the lookup service. */
-    private static Codebase publishProxyClasses(LocalHttp http) throws IOException {
+    private static Codebase publishProxyClasses(PageServer http) throws IOException {
         String path = "/codebase/reggie-dl.jar";
         try (InputStream jar = TrackerServer.class.getResourceAsStream("/org/gridspace" + path)) {
-            http.serve(
-                    path,
-                    LocalHttp.Page.of(
-                            "application/java-archive",
-                            Objects.requireNonNull(jar).readAllBytes()));
+            byte[] content = Objects.requireNonNull(jar).readAllBytes();
+            http.serve(path, new PageServer.Page("application/java-archive", () -> content));
         }
         return Codebase.announce("com.sun.jini.reggie.", URI.create(http.uri() + path));
     }
@@ -204,7 +198,7 @@ public final class TrackerServer implements AutoCloseable {
      */
     public URI http() {
         if (http == null) {
-            throw new IllegalStateException("the tracker has no HTTP server, which requires Jackson");
+            throw new IllegalStateException("the tracker has no HTTP server, which requires Jackson and netty-codec-http");
         }
         return http;
     }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.gridspace.common.DaemonThreads;
 
 /**
- * The ten threads that serve a tracker's port, however many members it has. The pools' queues need no bounds, because
+ * The twelve threads that serve a tracker's ports, however many members it has. The pools' queues need no bounds, because
  * each connection has at most one task in them. Thread-safe.
  */
 final class TrackerThreads implements AutoCloseable {
@@ -34,6 +34,9 @@ final class TrackerThreads implements AutoCloseable {
 
     /** Reads changed registrations from the lookup service, in order. */
     final ExecutorService changes = pool("changes", 1);
+
+    /** Answers HTTP requests, so that they delay no member. */
+    final ExecutorService pages = pool("pages", 2);
 
     private final ExecutorService calls = pool("calls", 4);
     private final ExecutorService lenderCalls = pool("lender-calls", 2);
@@ -91,7 +94,7 @@ final class TrackerThreads implements AutoCloseable {
     /** Closes all sockets. Calls are not interrupted, because one may be writing the lookup service's log. */
     @Override
     public void close() {
-        List.of(handshakes, changes, calls, lenderCalls).forEach(ExecutorService::shutdown);
+        List.of(handshakes, changes, pages, calls, lenderCalls).forEach(ExecutorService::shutdown);
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 }

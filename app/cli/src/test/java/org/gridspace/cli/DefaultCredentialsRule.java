@@ -40,7 +40,6 @@ final class DefaultCredentialsRule extends ArchCondition<JavaClass> {
             "JeriExport.on(String, Predicate, BiConsumer)",
             "JeriExport.on(TcpServerEndpoint, Uuid, BiConsumer)",
             "JeriReference.to(String, Class)",
-            "LocalHttp.start(String, int)",
             "NodeCard.network()",
             "TrackerAddress.ofKeys()",
             "TrackerChoice.none(String, boolean)",

@@ -2,6 +2,7 @@ package org.gridspace.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.rmi.RemoteException;
 import java.time.Clock;
@@ -111,6 +112,10 @@ public final class SecuredGrid {
 
     public Identity admin() {
         return admin;
+    }
+
+    URI pages() {
+        return tracker.http();
     }
 
     TrackerAddress tracker() {

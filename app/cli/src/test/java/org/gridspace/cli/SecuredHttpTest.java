@@ -1,6 +1,5 @@
 package org.gridspace.cli;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -10,13 +9,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.keys.Tls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the HTTP server of trackers and hosts in a grid with credentials. */
+/** Tests the HTTP server of a tracker in a grid with credentials. */
 class SecuredHttpTest {
     private static HttpResponse<String> get(URI page, SSLContext context) throws Exception {
         return HttpClient.newBuilder()
@@ -32,17 +29,17 @@ class SecuredHttpTest {
     @Test
     void page_isServedOverTls_onlyToMembers(@TempDir Path folder) throws Exception {
         var secured = new SecuredGrid("pages", folder);
-        try (LocalHttp http = LocalHttp.start(GridNetwork.LOOPBACK, 0, secured.admin())) {
-            String content = "content".repeat(100_000);
-            http.serve("/page", LocalHttp.Page.of("text/plain", content.getBytes(US_ASCII)));
-            URI page = http.uri().resolve("/page");
+        try {
+            URI page = secured.pages().resolve("/peers");
             SSLContext stranger = SSLContext.getInstance(Tls.PROTOCOL);
             stranger.init(
                     null, new TrustManager[] {new Tls.VerifyingTrustManager((chain, engine, isServer) -> {})}, null);
 
             assertThat(page).hasScheme("https");
             assertThat(get(page, secured.admin().credentials().context()).body())
-                    .isEqualTo(content);
+                    .contains("\"main\"");
+            URI jar = page.resolve("/codebase/reggie-dl.jar");
+            assertThat(get(jar, secured.admin().credentials().context()).body()).startsWith("PK");
             assertThat(get(page, stranger).statusCode()).isEqualTo(403);
         } finally {
             secured.close();

@@ -1,5 +1,7 @@
 package org.gridspace.keys;
 
+import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -51,6 +53,14 @@ public enum ServicePort {
          * @throws BindException if the port is in use
          */
         T bind(int port) throws IOException;
+    }
+
+    /** Returns the exception to throw when a port cannot be bound. */
+    public static BindException taken(String host, int port, @Nullable Throwable cause) {
+        var exception = new BindException("cannot listen on " + HostPort.text(host, port)
+                + ": the port is in use, or the address does not belong to this machine; choose another port or address");
+        exception.initCause(cause);
+        return exception;
     }
 
     /** Returns the port that is tried first. */

@@ -22,7 +22,6 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
@@ -362,7 +361,7 @@ public final class SpaceHost implements AutoCloseable {
                     config.port(),
                     port -> serve(config, own.id(), port, participants, log, registration));
         } catch (BindException e) {
-            throw LocalHttp.taken(host, config.port(), e);
+            throw ServicePort.taken(host, config.port(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.webui.http;
 
+import org.gridspace.keys.ServicePort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -27,7 +28,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.LocalUsers;
@@ -86,7 +86,7 @@ final class HttpListener implements AutoCloseable {
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-            throw LocalHttp.taken(host, port, bound.cause());
+            throw ServicePort.taken(host, port, bound.cause());
         }
         listening = bound.channel();
         this.port = ((InetSocketAddress) listening.localAddress()).getPort();
