@@ -151,10 +151,10 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     private static List<SpaceOverview.Host> seen(
             ReplicaSet replicaSet, KnownHosts hosts, Map<String, HostDiskSpace> disks) {
         var seen = new ArrayList<SpaceOverview.Host>();
-        seen.add(host(replicaSet.leader(), "leads", 0, "", hosts, disks));
+        seen.add(host(replicaSet.leader(), "leads", true, 0, "", hosts, disks));
         for (FollowerStatus follower : replicaSet.followers()) {
             String shortage = follower.room().isLacking() ? follower.room().text() : "";
-            seen.add(host(follower.peer(), follower.role(), follower.silentMillis(), shortage, hosts, disks));
+            seen.add(host(follower.peer(), follower.role(), follower.votes(), follower.silentMillis(), shortage, hosts, disks));
         }
         return seen;
     }
@@ -162,13 +162,14 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     private static SpaceOverview.Host host(
             HostPeer peer,
             String role,
+            boolean votes,
             long silentMillis,
             String shortage,
             KnownHosts hosts,
             Map<String, HostDiskSpace> disks) {
         HostDiskSpace disk = disks.getOrDefault(peer.id(), HostDiskSpace.UNKNOWN);
         return new SpaceOverview.Host(
-                hosts.name(peer), peer.address(), role, silentMillis, disk.free(), disk.size(), shortage);
+                hosts.name(peer), peer.address(), role, votes, silentMillis, disk.free(), disk.size(), shortage);
     }
 
     @Override

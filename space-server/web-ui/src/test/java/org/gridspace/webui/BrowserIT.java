@@ -46,9 +46,9 @@ import org.openqa.selenium.support.ui.WebDriverWait;
  */
 class BrowserIT {
     private static final List<SpaceOverview.Host> HOSTS = List.of(
-            new SpaceOverview.Host("pike", "10.0.0.2:1", "leads", 0, 0, 0, ""),
-            new SpaceOverview.Host("carp", "10.0.0.3:1", "follows", 900, 2L << 30, 100L << 30, ""),
-            new SpaceOverview.Host("tench", "10.0.0.4:1", "follows", 112_000, 0, 0, ""));
+            new SpaceOverview.Host("pike", "10.0.0.2:1", "leads", true, 0, 0, 0, ""),
+            new SpaceOverview.Host("carp", "10.0.0.3:1", "follows", true, 900, 2L << 30, 100L << 30, ""),
+            new SpaceOverview.Host("tench", "10.0.0.4:1", "follows", true, 112_000, 0, 0, ""));
 
     private static SpaceServer space;
     private static SpaceClient shop;

@@ -318,6 +318,7 @@ public record SpaceOverview(
      * @param name the name of the host
      * @param address the address at which other hosts reach it
      * @param role {@code leads}, {@code follows}, {@code catches up} or {@code lacks disk space}
+     * @param votes whether it counts toward a majority, which a new host does not until it has caught up
      * @param silentMillis the time since its last response
      * @param diskFree free bytes on its disk, accurate to 1% of the disk size
      * @param diskSize the size of its disk, or 0 if unknown
@@ -327,6 +328,7 @@ public record SpaceOverview(
             String name,
             String address,
             String role,
+            boolean votes,
             long silentMillis,
             long diskFree,
             long diskSize,

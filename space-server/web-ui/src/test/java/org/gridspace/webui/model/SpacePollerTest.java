@@ -156,9 +156,9 @@ class SpacePollerTest {
     void replicaThatLacksDiskSpace_isAnAlertWithTheSizes_insteadOfItsSilence() {
         var figures = new Answer.Figures(1, 1, 0, 0, 0, 0, 0, 1, 1, 0, 0, List.of());
         var hosts = List.of(
-                new SpaceOverview.Host("pike", "h:1", "leads", 0, 0, 0, ""),
-                new SpaceOverview.Host("carp", "h:2", "follows", 0, 0, 0, ""),
-                new SpaceOverview.Host("tench", "h:3", "lacks disk space", 20_000, 0, 0, "it needs 60 MB"));
+                new SpaceOverview.Host("pike", "h:1", "leads", true, 0, 0, 0, ""),
+                new SpaceOverview.Host("carp", "h:2", "follows", true, 0, 0, 0, ""),
+                new SpaceOverview.Host("tench", "h:3", "lacks disk space", true, 20_000, 0, 0, "it needs 60 MB"));
 
         assertThat(SpaceAlerts.of("shop", figures, new SpaceReplicas(hosts, 0), List.of(), List.of(), List.of()))
                 .singleElement()
@@ -166,6 +166,23 @@ class SpacePollerTest {
                 .extracting(SpaceOverview.Alert::says)
                 .asString()
                 .contains("tench", "60 MB");
+    }
+
+    @Test
+    void hostThatCouldNotJoin_doesNotCountTowardTheMajority() {
+        var figures = new Answer.Figures(1, 1, 0, 0, 0, 0, 0, 1, 1, 0, 0, List.of());
+        var hosts = List.of(
+                new SpaceOverview.Host("pike", "h:1", "leads", true, 0, 0, 0, ""),
+                new SpaceOverview.Host("carp", "h:2", "follows", true, 0, 0, 0, ""),
+                new SpaceOverview.Host("perch", "h:3", "follows", true, 0, 0, 0, ""),
+                new SpaceOverview.Host("tench", "h:4", "lacks disk space", false, 20_000, 0, 0, "it needs 60 MB"));
+
+        assertThat(SpaceAlerts.of("shop", figures, new SpaceReplicas(hosts, 0), List.of(), List.of(), List.of()))
+                .singleElement()
+                .matches(alert -> alert.level().equals(WaitDiagnosis.WARN))
+                .asString()
+                .contains("tench")
+                .doesNotContain("fewer host failures");
     }
 
     @Test
