@@ -117,8 +117,7 @@ public final class JobOptions {
     }
 
     /** Returns how the job reports its progress. */
-    @Internal
-    public ProgressOptions progress() {
+    ProgressOptions progress() {
         return progress;
     }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param label the label of the progress bar, or null for no bar
  * @param listeners the program's listeners
  */
-@Internal
-public record ProgressOptions(@Nullable String label, List<Consumer<? super Progress>> listeners) {
+record ProgressOptions(@Nullable String label, List<Consumer<? super Progress>> listeners) {
     static final ProgressOptions NONE = new ProgressOptions(null, List.of());
 
     /** Copies the list. */
-    public ProgressOptions {
+    ProgressOptions {
         listeners = List.copyOf(listeners);
     }
 

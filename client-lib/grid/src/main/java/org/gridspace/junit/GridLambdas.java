@@ -1,5 +1,6 @@
 package org.gridspace.junit;
 
+import org.gridspace.annotation.PublicApi;
 import org.gridspace.river.junit.BeforeAllBridge;
 import org.gridspace.weaving.AgentAttacher;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>The extension requires a JDK. Without one, use the JVM option {@code -javaagent:gridspace-client.jar} instead.
  */
+@PublicApi
 public final class GridLambdas implements BeforeAllBridge {
     static {
         JUnitModules.read();

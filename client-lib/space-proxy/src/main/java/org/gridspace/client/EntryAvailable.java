@@ -4,7 +4,6 @@ import java.rmi.MarshalledObject;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
 import net.jini.space.AvailabilityEvent;
-import org.gridspace.annotation.Internal;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.task.heap.MemoryOrder;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The event that reports that an entry has become available in a space. The event carries the entry in packed form,
  * even to a listener in another process, and each call to {@link #getEntry} unpacks a new copy. Immutable.
  */
-@Internal
 @SuppressWarnings("rawtypes")
-public final class EntryAvailable extends AvailabilityEvent {
+final class EntryAvailable extends AvailabilityEvent {
     private static final long serialVersionUID = 1L;
 
     private final PackedEntry entry;

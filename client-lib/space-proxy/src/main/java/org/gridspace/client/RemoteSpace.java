@@ -448,7 +448,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
 
     /**
      * Registers a listener like {@link #notify}, but for entries that become available. The events are instances of
-     * {@link EntryAvailable}.
+     * {@code EntryAvailable}.
      */
     @Override
     public EventRegistration registerForAvailabilityEvent(

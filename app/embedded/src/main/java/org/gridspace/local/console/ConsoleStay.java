@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.gridspace.grid.ProgressBar;
-import org.gridspace.grid.WatchedProcess;
+import org.gridspace.grid.report.JobStatusReporter;
 
 /**
  * Keeps the consoles of this process open from the end of the program until the user presses Enter, so that the user
@@ -32,7 +32,7 @@ public final class ConsoleStay {
 
     /** Tells the user where a console is, and makes sure that it can show all jobs of this process. */
     public static void announce(URI link) {
-        WatchedProcess.watch();
+        JobStatusReporter.reportShortJobs();
         print("Web console: " + link);
     }
 

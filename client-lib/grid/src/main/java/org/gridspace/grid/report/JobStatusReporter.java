@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a job's status, details and log to the space, and watches for a request from another process to cancel the
- * job. A job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no request for these, except in a
- * {@code WatchedProcess}; any other job makes a few small requests per second. Thread-safe.
+ * job. A job that finishes within {@value #FIRST_MILLIS} ms and prints nothing makes no request for these, except after
+ * {@link #reportShortJobs}; any other job makes a few small requests per second. Thread-safe.
  */
 public final class JobStatusReporter {
     /**
@@ -272,7 +272,7 @@ public final class JobStatusReporter {
                 .thenRun(retention::trim);
     }
 
-    /** Makes even the shortest jobs of this process leave a status from now on. */
+    /** Makes even the shortest jobs of this process leave a status from now on, for a user who watches it in a console. */
     public static void reportShortJobs() {
         reportsShortJobs = true;
     }

@@ -1,8 +1,10 @@
 package org.gridspace.task.heap;
 
+import org.gridspace.annotation.PublicApi;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when an operation on shared objects fails. */
+@PublicApi
 public class HeapFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
