@@ -44,8 +44,13 @@ final class PageExchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     /** Starts reading from a connection, which has an {@link SslHandler} if there are credentials. */
-    static void start(Channel channel, Map<String, PageServer.Page> pages, @Nullable MemberCredentials keys, Executor pool) {
-        channel.pipeline().addLast(new HttpServerCodec(), new HttpObjectAggregator(MAX_BODY_BYTES), new PageExchange(pages, keys, pool));
+    static void start(
+            Channel channel, Map<String, PageServer.Page> pages, @Nullable MemberCredentials keys, Executor pool) {
+        channel.pipeline()
+                .addLast(
+                        new HttpServerCodec(),
+                        new HttpObjectAggregator(MAX_BODY_BYTES),
+                        new PageExchange(pages, keys, pool));
     }
 
     @Override
@@ -74,7 +79,8 @@ final class PageExchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             PageServer.Page page = pages.get(Objects.requireNonNullElse(new URI(request.uri()).getPath(), ""));
             if (page == null) {
                 return failure(HttpResponseStatus.NOT_FOUND, "Not found");
-            } else if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+            } else if (!request.method().equals(HttpMethod.GET)
+                    && !request.method().equals(HttpMethod.HEAD)) {
                 return failure(HttpResponseStatus.METHOD_NOT_ALLOWED, "GET only");
             }
             return response(HttpResponseStatus.OK, page.type(), page.content().call());

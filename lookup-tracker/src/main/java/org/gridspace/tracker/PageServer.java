@@ -58,7 +58,8 @@ final class PageServer {
         this.threads = threads;
         InetAddress address = InetAddress.getByName(host);
         int bound = ServicePort.DOWNLOADS.bind(address, port, candidate -> bind(address, candidate));
-        uri = URI.create((identity.isMember() ? "https://" : "http://") + new TrackerAddress(GridNetwork.advertised(host), bound));
+        uri = URI.create((identity.isMember() ? "https://" : "http://")
+                + new TrackerAddress(GridNetwork.advertised(host), bound));
     }
 
     private int bind(InetAddress address, int port) throws IOException {

@@ -1,6 +1,5 @@
 package org.gridspace.tracker;
 
-import org.gridspace.keys.ServicePort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -19,6 +18,7 @@ import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.ServicePort;
 import org.jspecify.annotations.Nullable;
 
 /**

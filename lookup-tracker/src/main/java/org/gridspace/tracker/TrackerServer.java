@@ -198,7 +198,8 @@ public final class TrackerServer implements AutoCloseable {
      */
     public URI http() {
         if (http == null) {
-            throw new IllegalStateException("the tracker has no HTTP server, which requires Jackson and netty-codec-http");
+            throw new IllegalStateException(
+                    "the tracker has no HTTP server, which requires Jackson and netty-codec-http");
         }
         return http;
     }

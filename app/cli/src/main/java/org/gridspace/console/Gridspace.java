@@ -2,7 +2,7 @@ package org.gridspace.console;
 
 import org.gridspace.cli.GridspaceCommand;
 
-/** The main class of the command line. Scripts and other releases start it by this name. */
+/** The main class of the command line. A node of the previous release starts the nodes of further grids by this name. */
 public final class Gridspace {
     private Gridspace() {}
 

@@ -46,7 +46,7 @@ public record MemberQuery(
     /** Selects the spaces that do not belong to a node. Even a large grid has few of them. */
     public static final MemberQuery STANDALONE_SPACES = SPACES.without(NodeCard.ATTRIBUTE);
 
-    /** Selects the spaces that need workers, and those that do not say. */
+    /** Selects the spaces that need workers, and those whose host has not published a demand. */
     public static final MemberQuery SPACES_WITH_DEMAND = SPACES.without(SpaceDemand.ATTRIBUTE, SpaceDemand.NONE.text())
             .without(SpaceDemand.ATTRIBUTE, new SpaceDemand(true, List.of()).text());
 

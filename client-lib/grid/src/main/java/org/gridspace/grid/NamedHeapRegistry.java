@@ -70,7 +70,8 @@ final class NamedHeapRegistry {
             return (H) connection.handles.computeIfAbsent(type, absent -> first.get());
         }
 
-        @SuppressWarnings("ReferenceEquality") // maps with the same contents are equal, and a shared class may override equals
+        @SuppressWarnings(
+                "ReferenceEquality") // maps with the same contents are equal, and a shared class may override equals
         private boolean isReachedBy(Object result) {
             return object == result || connection.handles.values().stream().anyMatch(handle -> handle == result);
         }
@@ -153,7 +154,10 @@ final class NamedHeapRegistry {
                     HeapCalls heapCalls = calls.get();
                     HeapId id = heapCalls.find(name, HeapLimits.LEASE_MILLIS);
                     current = new Connection(
-                            id, heapCalls, SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS), new ConcurrentHashMap<>());
+                            id,
+                            heapCalls,
+                            SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS),
+                            new ConcurrentHashMap<>());
                     connection = current;
                 }
                 return current;
@@ -212,7 +216,10 @@ final class NamedHeapRegistry {
     void remove(String kind, String name, Supplier<HeapCalls> calls) {
         checkName(name);
         String qualifiedName = kind + ":" + name;
-        namedHeaps.computeIfAbsent(qualifiedName, absent -> new NamedHeap()).open(qualifiedName, calls).remove();
+        namedHeaps
+                .computeIfAbsent(qualifiedName, absent -> new NamedHeap())
+                .open(qualifiedName, calls)
+                .remove();
     }
 
     private Root rootOf(Object result) {
@@ -220,8 +227,11 @@ final class NamedHeapRegistry {
                 .map(named -> named.root)
                 .filter(root -> root != null && root.isReachedBy(result))
                 .findAny()
-                .orElseThrow(() -> new IllegalArgumentException("cannot keep or remove this " + result.getClass().getName()
-                        + "; pass the object that share, handle, map, queue, atomicLong or atomicReference of this grid returns"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "cannot keep or remove this "
+                                        + result.getClass().getName()
+                                        + "; pass the object that share, handle, map, queue, atomicLong or atomicReference of this grid returns"));
     }
 
     /** Returns the heaps that this program is using. */

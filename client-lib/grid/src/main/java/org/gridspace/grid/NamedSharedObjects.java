@@ -59,7 +59,8 @@ final class NamedSharedObjects {
         Supplier<HeapCalls> calls = () -> HeapCalls.plain(space, CallerFinder.callerClass(), type, heaps::ownerKey);
         if (HeapObject.class.isAssignableFrom(type)) {
             NamedHeapRegistry.Root root = heaps.root(KIND, name, calls, () -> (HeapObject) SharedHeap.makePlain(first));
-            return root.handle(type, () -> new ObjectHandle<>(root.heap(), root.object(), checked(name, type, root.object())));
+            return root.handle(
+                    type, () -> new ObjectHandle<>(root.heap(), root.object(), checked(name, type, root.object())));
         }
         NamedHeapRegistry.Root root = heaps.root(KIND, name, calls, () -> {
             var cell = new Cell();

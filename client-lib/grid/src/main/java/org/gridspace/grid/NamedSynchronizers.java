@@ -1,9 +1,7 @@
 package org.gridspace.grid;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,7 +20,6 @@ import org.gridspace.task.sync.GridMap;
 import org.gridspace.task.sync.GridQueue;
 import org.gridspace.task.sync.GridReadWriteLock;
 import org.gridspace.task.sync.GridSemaphore;
-import org.gridspace.wire.HeapRequest;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.annotation.Internal;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the list of a job's inputs. Tasks refer to the list by its hash ({@link QueuedTaskEntry#inputs}). The list
@@ -24,21 +23,14 @@ public final class InputList {
     public static byte[] encode(List<InputEntry> inputs) {
         var text = new StringBuilder();
         for (InputEntry input : inputs) {
-            long length = input.length == null ? 0 : input.length;
-            text.append(Boolean.TRUE.equals(input.folder))
-                    .append('\t')
-                    .append(length)
-                    .append('\t');
-            text.append(escape(input.root))
-                    .append('\t')
-                    .append(escape(input.name))
-                    .append('\n');
+            text.append(input.isFolder() + "\t" + input.length() + "\t" + escape(input.root()) + "\t"
+                    + escape(input.name()) + "\n");
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String escape(@Nullable String text) {
-        return URLEncoder.encode(String.valueOf(text), StandardCharsets.UTF_8);
+    private static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
     /**
@@ -53,12 +45,9 @@ public final class InputList {
             if (columns.length != COLUMNS) {
                 throw new IllegalArgumentException("the job's list of inputs is malformed");
             }
-            var input = new InputEntry();
-            input.folder = Boolean.parseBoolean(columns[0]);
-            input.length = Long.parseLong(columns[1]);
-            input.root = URLDecoder.decode(columns[2], StandardCharsets.UTF_8);
-            input.name = URLDecoder.decode(columns[3], StandardCharsets.UTF_8);
-            inputs.put(input.name, input);
+            String name = URLDecoder.decode(columns[3], StandardCharsets.UTF_8);
+            String root = URLDecoder.decode(columns[2], StandardCharsets.UTF_8);
+            inputs.put(name, new InputEntry(name, Boolean.parseBoolean(columns[0]), Long.parseLong(columns[1]), root));
         });
         return inputs;
     }

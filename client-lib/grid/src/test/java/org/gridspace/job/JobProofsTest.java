@@ -76,14 +76,9 @@ class JobProofsTest {
 
     @Test
     void inputList_keepsNamesAndPathsAsTheyAre() {
-        InputEntry input = InputEntry.template(JOB, "größe 100%+.csv");
-        input.root = "/a\tpath\nwith breaks";
-        input.folder = true;
-        input.length = 7L;
+        var input = new InputEntry("größe 100%+.csv", true, 7, "/a\tpath\nwith breaks");
 
-        assertThat(InputList.decode(InputList.encode(List.of(input))).get(input.name))
-                .usingRecursiveComparison()
-                .ignoringFields("job")
+        assertThat(InputList.decode(InputList.encode(List.of(input))).get(input.name()))
                 .isEqualTo(input);
     }
 }

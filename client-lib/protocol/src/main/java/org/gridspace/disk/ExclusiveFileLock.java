@@ -144,9 +144,11 @@ public final class ExclusiveFileLock implements AutoCloseable {
             return " (pid " + ProcessHandle.current().pid() + ")";
         }
         try (OpenLockFile open = OpenLockFile.open(file, false)) {
-            String text = open.read();
-            String pid = text.substring(0, Math.min(text.length(), LockOwner.PID_BYTES));
-            return pid.isEmpty() ? "" : " (pid " + pid.stripTrailing() + ")";
+            return open.read()
+                    .lines()
+                    .findFirst()
+                    .map(pid -> " (pid " + pid.stripTrailing() + ")")
+                    .orElse("");
         }
     }
 

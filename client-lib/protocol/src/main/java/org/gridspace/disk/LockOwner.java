@@ -17,13 +17,10 @@ import java.util.regex.Pattern;
  * @param token distinguishes acquisitions by the same process
  */
 record LockOwner(long pid, String namespace, String token) {
-    /** The length to which the process ID at the start of a lock file is padded. */
-    static final int PID_BYTES = 20;
-
     private static final String UNKNOWN = "unknown";
     private static final Path PROC = Path.of("/proc");
 
-    /** The last character, which is optional, is the owner's answer to another process. */
+    /** The previous release pads the ID. The last character, which is optional, is the owner's answer to another process. */
     private static final Pattern FORMAT = Pattern.compile("(\\d{1,18}) *\n(.+)\n(\\p{XDigit}+)\n[a-z]?");
 
     /** The state of an owner's process, as far as the operating system reveals it. */
@@ -50,7 +47,7 @@ record LockOwner(long pid, String namespace, String token) {
 
     /** Returns the text of the lock file. */
     String text() {
-        return pid + " ".repeat(PID_BYTES - pidLength()) + "\n" + namespace + "\n" + token + "\n";
+        return pid + "\n" + namespace + "\n" + token + "\n";
     }
 
     /** Returns the length to which the file is cut when the lock ends. */

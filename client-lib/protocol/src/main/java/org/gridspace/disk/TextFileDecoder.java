@@ -37,7 +37,8 @@ public final class TextFileDecoder {
     }
 
     /**
-     * Skips a byte order mark, and returns the encoding of the rest. Waits for no byte that cannot belong to a mark.
+     * Skips a byte order mark, and returns the encoding of the rest. Waits for no byte that cannot belong to a mark, unlike
+     * Commons IO's {@code BOMInputStream}, which stalls on a short first line from a pipe.
      *
      * @param in must support {@link InputStream#reset}
      */

@@ -1,10 +1,10 @@
 package org.gridspace.keys;
 
-import org.gridspace.vocabulary.HostPort;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import org.gridspace.vocabulary.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TCP ports on which services listen if no port is configured. They all lie in the range {@value #FIRST} to
@@ -57,8 +57,9 @@ public enum ServicePort {
 
     /** Returns the exception to throw when a port cannot be bound. */
     public static BindException taken(String host, int port, @Nullable Throwable cause) {
-        var exception = new BindException("cannot listen on " + HostPort.text(host, port)
-                + ": the port is in use, or the address does not belong to this machine; choose another port or address");
+        var exception = new BindException(
+                "cannot listen on " + HostPort.text(host, port)
+                        + ": the port is in use, or the address does not belong to this machine; choose another port or address");
         exception.initCause(cause);
         return exception;
     }

@@ -36,7 +36,7 @@ class NumbersTest {
                         ClaimRequest.Release.Kind.FAILED_WITH_DELAY,
                         ClaimRequest.Release.Kind.REJECTED,
                         ClaimRequest.Release.Kind.POSTPONED,
-ClaimRequest.Release.Kind.UNREAD);
+                        ClaimRequest.Release.Kind.UNREAD);
     }
 
     @Test

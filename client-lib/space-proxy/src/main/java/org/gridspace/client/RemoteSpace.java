@@ -448,7 +448,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
 
     /**
      * Registers a listener like {@link #notify}, but for entries that become available. The events are instances of
-     * {@code EntryAvailable}.
+     * {@link net.jini.space.AvailabilityEvent}.
      */
     @Override
     public EventRegistration registerForAvailabilityEvent(

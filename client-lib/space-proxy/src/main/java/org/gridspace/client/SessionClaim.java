@@ -222,7 +222,9 @@ final class SessionClaim<T> implements Claim<T> {
 
     /** Returns the kind of release that postpones the entry. Those of another version return without end, so they must not use up a limit. */
     Release.Kind postponement() {
-        return isOfOtherVersion && session.version() >= Release.UNREAD_SINCE ? Release.Kind.UNREAD : Release.Kind.POSTPONED;
+        return isOfOtherVersion && session.version() >= Release.UNREAD_SINCE
+                ? Release.Kind.UNREAD
+                : Release.Kind.POSTPONED;
     }
 
     /** Fails this attempt. */

@@ -155,6 +155,8 @@ class RenamedFieldsTest extends ConsumerRig {
         awaitDone(1);
         consumer.close();
 
-        assertThat(space.claim(query, Retry.DEFAULT, NOW)).as("a claim beyond the limit").isEmpty();
+        assertThat(space.claim(query, Retry.DEFAULT, NOW))
+                .as("a claim beyond the limit")
+                .isEmpty();
     }
 }

@@ -116,11 +116,12 @@ class NamedSharedObjectsTest {
         inAProcess(names -> scene(names, first));
 
         assertThat(inAProcess(names -> {
-            assertThatThrownBy(() -> scene(names, later)).hasMessageContaining("removeShared");
-            names.remove("scene");
-            names.remove("absent");
-            return scene(names, later);
-        })).isEqualTo("Scene");
+                    assertThatThrownBy(() -> scene(names, later)).hasMessageContaining("removeShared");
+                    names.remove("scene");
+                    names.remove("absent");
+                    return scene(names, later);
+                }))
+                .isEqualTo("Scene");
     }
 
     /** The master of a job does this when its tasks use the object. */

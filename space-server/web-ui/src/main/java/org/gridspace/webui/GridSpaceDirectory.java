@@ -154,7 +154,14 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         seen.add(host(replicaSet.leader(), "leads", true, 0, "", hosts, disks));
         for (FollowerStatus follower : replicaSet.followers()) {
             String shortage = follower.room().isLacking() ? follower.room().text() : "";
-            seen.add(host(follower.peer(), follower.role(), follower.votes(), follower.silentMillis(), shortage, hosts, disks));
+            seen.add(host(
+                    follower.peer(),
+                    follower.role(),
+                    follower.votes(),
+                    follower.silentMillis(),
+                    shortage,
+                    hosts,
+                    disks));
         }
         return seen;
     }

@@ -148,7 +148,7 @@ public final class JobEntryWriter {
                 spec = jobEntry(task, stored);
                 writeJobEntries(spec);
                 onBegun.accept(stored.stream()
-                        .mapToLong(input -> input.length == null ? 0 : input.length)
+                        .mapToLong(InputEntry::length)
                         .sum());
             }
             writeCode(task.code());
@@ -320,7 +320,7 @@ public final class JobEntryWriter {
             entry.requestOffers(scheduling.needs());
             entry.code = first.code().sha256();
             entry.inputs = stored.stream()
-                    .map(input -> JobSpecEntry.fingerprint(String.valueOf(input.root)))
+                    .map(input -> JobSpecEntry.fingerprint(input.root()))
                     .collect(Collectors.joining(","));
         }
         if (session.placement() == WorkerPlacement.STANDING) { // the program's own workers recognize the key

@@ -85,9 +85,7 @@ public final class JobInputStore implements AutoCloseable {
         List<InputEntry> entries = new ArrayList<>();
         inputs.forEach((name, path) -> {
             if (inProcess) {
-                InputEntry here = InputEntry.template(job, name);
-                here.root = path.toAbsolutePath().toString();
-                entries.add(here);
+                entries.add(new InputEntry(name, false, 0, path.toAbsolutePath().toString()));
                 return;
             }
             boolean isFolder = Files.isDirectory(path);
@@ -212,12 +210,8 @@ public final class JobInputStore implements AutoCloseable {
         }
     }
 
-    private InputEntry entry(String name, boolean isFolder, BlobReference stored) {
-        InputEntry entry = InputEntry.template(job, name);
-        entry.folder = isFolder;
-        entry.length = stored.length();
-        entry.root = stored.root().toString();
-        return entry;
+    private static InputEntry entry(String name, boolean isFolder, BlobReference stored) {
+        return new InputEntry(name, isFolder, stored.length(), stored.root().toString());
     }
 
     /** See {@link RetainedBlobs#suspend}. */

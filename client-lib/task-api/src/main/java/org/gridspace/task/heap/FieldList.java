@@ -46,9 +46,10 @@ final class FieldList {
      */
     void requireSameFields(String remoteType) {
         if (!remoteType.equals(type)) {
-            throw new IllegalArgumentException("the shared class " + SharedClassDescriptor.className(type)
-                    + " has different fields in the program that shared the object; run all programs"
-                    + " with the same version of the class, use a different name, or discard the object with grid.removeShared");
+            throw new IllegalArgumentException(
+                    "the shared class " + SharedClassDescriptor.className(type)
+                            + " has different fields in the program that shared the object; run all programs"
+                            + " with the same version of the class, use a different name, or discard the object with grid.removeShared");
         }
     }
 

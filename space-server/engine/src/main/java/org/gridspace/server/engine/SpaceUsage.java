@@ -56,7 +56,6 @@ public final class SpaceUsage {
     private static final Set<String> STARTS_JOB = Set.of(
             JOB,
             "org.gridspace.job.CodeEntry",
-            "org.gridspace.job.InputEntry",
             "org.gridspace.job.ControlEntry",
             "org.gridspace.job.JobKeyRequestEntry",
             "org.gridspace.job.JobKeyEntry",

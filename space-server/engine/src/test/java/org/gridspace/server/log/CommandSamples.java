@@ -140,7 +140,8 @@ final class CommandSamples {
     private static List<Command> ofClaims() {
         var all = new ArrayList<Command>();
         all.add(ORIGIN.asks(n -> new ClaimRequest.Claim(n, TEMPLATE, EVER, new RetryPolicy(3, 500, 60_000), 2, 30)));
-        for (ClaimRequest.Release.Kind kind : EnumSet.range(ClaimRequest.Release.Kind.FAILED, ClaimRequest.Release.Kind.POSTPONED)) {
+        for (ClaimRequest.Release.Kind kind :
+                EnumSet.range(ClaimRequest.Release.Kind.FAILED, ClaimRequest.Release.Kind.POSTPONED)) {
             all.add(ORIGIN.asks(n -> new ClaimRequest.Release(n, 8, kind, 750, "Größe")));
         }
         Command.OfSession write = ORIGIN.asks(n -> new ClaimRequest.WriteAfter(n, ENTRY, 750));

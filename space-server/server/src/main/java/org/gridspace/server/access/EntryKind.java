@@ -5,7 +5,6 @@ import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.ElementCountEntry;
-import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobKeyEntry;
@@ -57,9 +56,7 @@ enum EntryKind {
     LOG(LogEntry.class),
     TIMING(TimingEntry.class),
     CHUNK_HOLDER(ChunkHolderEntry.class),
-    THANKS(ThanksEntry.class),
-    /** Entries that only the masters of early releases wrote, and that a space may still store. */
-    DESCRIPTION(InputEntry.class);
+    THANKS(ThanksEntry.class);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<Class<?>> classes;

@@ -15,7 +15,6 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
 import org.gridspace.job.JobKeyEntry;
@@ -111,7 +110,6 @@ class JobProtectionTest extends JobScenario {
                 task(job, 1),
                 ControlEntry.cancelJob(job),
                 CodeEntry.template(job, "hash", 0),
-                InputEntry.template(job, "input"),
                 TaskCheckpoint.template(job, 0),
                 TaskProgress.template(job, 0),
                 TaskAttempt.template(job, 0),

@@ -79,7 +79,6 @@ class LenderRightsTest extends JobScenario {
             CodeEntry           |                    | read               |
             ControlEntry        |                    | read               |
             ElementCountEntry   |                    |                    |
-            InputEntry          |                    |                    |
             JobDetailsEntry     |                    |                    |
             JobEntry            | read list notify   | read list notify   |
             JobKeyEntry         | read               | read               |

@@ -1,6 +1,5 @@
 package org.gridspace.webui.http;
 
-import org.gridspace.keys.ServicePort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -32,6 +31,7 @@ import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.LocalUsers;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.keys.ServicePort;
 import org.gridspace.keys.SocketOwners;
 import org.jspecify.annotations.Nullable;
 

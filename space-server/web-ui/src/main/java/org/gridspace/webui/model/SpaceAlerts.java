@@ -213,15 +213,18 @@ final class SpaceAlerts {
         List<SpaceOverview.Host> silent = hosts.stream()
                 .filter(host -> host.silentMillis() >= FollowerStatus.SILENT_MILLIS && !behind.contains(host))
                 .toList();
-        List<SpaceOverview.Host> voters = hosts.stream().filter(SpaceOverview.Host::votes).toList();
-        long failed = voters.stream().filter(host -> silent.contains(host) || behind.contains(host)).count();
+        List<SpaceOverview.Host> voters =
+                hosts.stream().filter(SpaceOverview.Host::votes).toList();
+        long failed = voters.stream()
+                .filter(host -> silent.contains(host) || behind.contains(host))
+                .count();
         long spare = voters.size() - failed - (voters.size() / 2 + 1);
         String level = failed > 0 && spare <= 0 ? WaitDiagnosis.BAD : WaitDiagnosis.WARN;
         behind.forEach(host -> alerts.add(new SpaceOverview.Alert(
                 level,
                 "The replica " + name(host) + " is behind: " + host.shortage() + ".",
                 (host.votes() ? "The space tolerates fewer host failures. " : "")
- + "Make room on that disk, or move the replica to another host.",
+                        + "Make room on that disk, or move the replica to another host.",
                 "")));
         if (silent.isEmpty()) {
             return;

@@ -15,7 +15,7 @@ public record LocalInputProvider(Lookup lookup) implements InputProvider {
             return CompletableFuture.completedFuture(new Reply.InputIs(request.sequence(), request.input()));
         }
         return lookup.find(request.input()).handle((found, failure) -> {
-            String path = found == null || found.isEmpty() ? null : found.get().root;
+            String path = found == null || found.isEmpty() ? null : found.get().root();
             return path == null
                     ? new Reply.Refused(
                             request.sequence(),

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +28,6 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
-import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.OwnerSecret;
@@ -178,8 +178,7 @@ class TaskGatewayTest {
                 path -> path,
                 client,
                 entry.job,
-                name -> client.readIfExists(InputEntry.template(entry.job, name), 0)
-                        .future());
+                name -> CompletableFuture.completedFuture(Optional.empty()));
         OutputForwarder outputForwarder = new OutputForwarder(entry, "worker", new OutputForwarderTest.Paper(false));
         ResultAssembler result = new ResultAssembler(client.blobClient(), writers, false, null);
         TaskGateway gateway = new TaskGateway(

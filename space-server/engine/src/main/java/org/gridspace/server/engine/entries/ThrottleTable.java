@@ -48,7 +48,8 @@ public final class ThrottleTable {
         }
 
         Row withOneMoreToken() {
-            return new Row(isPaused, claims, periodMillis, Math.min(claims * periodMillis, credit + periodMillis), atMillis);
+            return new Row(
+                    isPaused, claims, periodMillis, Math.min(claims * periodMillis, credit + periodMillis), atMillis);
         }
 
         /** Returns the row after some time has passed and some tokens have been spent. */

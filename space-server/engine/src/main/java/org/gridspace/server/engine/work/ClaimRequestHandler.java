@@ -108,12 +108,12 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<SessionState
             return refused(Refusal.BAD_REQUEST, "this release of a claim requires feature level " + request.since());
         }
         long id = transaction.claim().entryId();
-        if (request.kind().usesAttempt()
-                && store.table().contains(id)) {
+        if (request.kind().usesAttempt() && store.table().contains(id)) {
             store.typeOf(id)
                     .statistics()
                     .failedBy(session.number(), state.context().nowMillis());
-        } else if (request.kind() == ClaimRequest.Release.Kind.UNREAD && store.table().contains(id)) {
+        } else if (request.kind() == ClaimRequest.Release.Kind.UNREAD
+                && store.table().contains(id)) {
             store.throttles().refund(store.typeOf(id));
         }
         state.terminations().releaseClaim(transaction, request.kind(), request.delayMillis(), request.reason());

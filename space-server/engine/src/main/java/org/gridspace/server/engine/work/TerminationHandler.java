@@ -264,9 +264,7 @@ public final class TerminationHandler {
         store.setAttempts(id, row);
         if (row.isDead()) {
             store.attempts().markDeath(id, context.nowMillis());
-        } else if (row.isDelayed()
-                && kind.usesAttempt()
-                && context.level() >= FeatureLevel.WAITING_ENTRIES) {
+        } else if (row.isDelayed() && kind.usesAttempt() && context.level() >= FeatureLevel.WAITING_ENTRIES) {
             store.attempts().markRetrying(id);
         }
     }

@@ -15,7 +15,7 @@ final class DamageRule {
         CHECK
     }
 
-    /** What the members have answered. */
+    /** The outcome of asking the members for the entries. */
     enum Finding {
         /** The entries are repaired, or a member may still send them. */
         NO_LOSS,
