@@ -147,9 +147,7 @@ public final class JobEntryWriter {
                 createInputList(stored);
                 spec = jobEntry(task, stored);
                 writeJobEntries(spec);
-                onBegun.accept(stored.stream()
-                        .mapToLong(InputEntry::length)
-                        .sum());
+                onBegun.accept(stored.stream().mapToLong(InputEntry::length).sum());
             }
             writeCode(task.code());
             uploadedJars.classNames().addAll(task.libraryClasses());
