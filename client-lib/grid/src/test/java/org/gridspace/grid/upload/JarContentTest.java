@@ -123,7 +123,7 @@ class JarContentTest {
         assertThat(filesOf(part(new String(bytes.array(), ISO_8859_1), "open"))).isEqualTo(Map.of("open", TEXT));
     }
 
-    /** Workers of earlier releases compress every file at the fastest level, and allow 1.5 times the size of the parts. */
+    /** A worker limits the joined jar to 1.5 times the size of its parts at the fastest level. */
     @Test
     void writePart_ofAVeryDenseFile_isNoSmallerThanAtTheFastestLevel() throws IOException {
         String zeros = "\0".repeat(4 << 20);

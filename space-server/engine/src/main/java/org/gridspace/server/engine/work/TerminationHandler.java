@@ -550,7 +550,6 @@ public final class TerminationHandler {
      * Notifies registrations and blocked requests of entries that have become available. For entries that were already
      * visible the cause is a released read lock; for the others it is {@code cause}.
      */
-    /** Announces entries, and offers them to the blocked requests. */
     void available(LongCollection ids, AvailabilityCause cause) {
         announce(ids, cause);
         matcher.offer(ids);
