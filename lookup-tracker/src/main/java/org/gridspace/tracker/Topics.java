@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.GridContacts;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.SpaceCalls;
+import org.gridspace.discovery.StoredSpaces;
 
 /** Lists the topics that a tracker serves. Stateless. */
 final class Topics {
@@ -16,6 +17,7 @@ final class Topics {
     static Map<String, Topic> of(MemberView view) {
         Map<String, Topic> topics = new HashMap<>();
         topics.put(MemberQuery.TOPIC, new MemberTopic(view));
+        topics.put(StoredSpaces.TOPIC, new StoredSpaceTopic(view));
         topics.put(GridContacts.TOPIC, new ContactTopic(view, new Random()));
         topics.put(
                 SpaceCalls.TOPIC,

@@ -101,6 +101,12 @@ public final class GridDiscovery implements AutoCloseable {
         return spacesAmong(now);
     }
 
+    /** Returns the spaces on disk that the trackers remember, also if their hosts have stopped. */
+    @Internal
+    public StoredSpaces storedSpaces() {
+        return new StoredSpaces(search);
+    }
+
     /** Returns the spaces among the given members, ordered by name. */
     List<FoundSpace> spacesAmong(List<FoundMember> members) {
         return members.stream()

@@ -63,6 +63,7 @@ public final class DestroyCommand extends BaseCommand {
                             ExitCode.UNREACHABLE, "the space " + space + " is no longer registered; try again"));
             leader.destroy();
             awaitEnd(grid, found);
+            grid.storedSpaces().forget(id);
             if (output.json()) {
                 Json.print(out(), Json.object("destroyed", space, "id", id.toString()));
             } else {

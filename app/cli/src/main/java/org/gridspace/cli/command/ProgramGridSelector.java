@@ -1,15 +1,12 @@
 package org.gridspace.cli.command;
 
+import static org.gridspace.cli.command.StandInChecks.OR_TEMPORARY;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.gridspace.cli.node.NodeFiles;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.common.DaemonThreads;
@@ -24,7 +21,6 @@ import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
-import org.gridspace.server.host.DataFolders;
 import org.jspecify.annotations.Nullable;
 
 /** Selects or starts the grid and space in which {@code gridspace run} runs a program's tasks. Thread-safe. */
@@ -38,7 +34,6 @@ final class ProgramGridSelector implements AutoCloseable {
     private static final long SSH_SECONDS = 60;
 
     private static final int LOCAL_WORKERS = 2;
-    private static final String OR_TEMPORARY = "For a space that ends with the program, pass --temporary-space";
     private static final String LOST =
             "the entries, named objects, schedules or keys of `once` that the program has left are lost,"
                     + " because the grid had no space. Start the space's host, and run the program again. "
@@ -89,12 +84,16 @@ final class ProgramGridSelector implements AutoCloseable {
             throw new CommandFailedException(ExitCode.UNREACHABLE, NO_WORKER);
         }
         own.get().ready().exceptionally(failure -> {
-            err.println("gridspace " + command + ": " + NO_WORKER);
-            err.flush();
-            DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
+            exit(command, NO_WORKER, err);
             return null;
         });
         return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
+    }
+
+    private static void exit(String command, String problem, PrintWriter err) {
+        err.println("gridspace " + command + ": " + problem);
+        err.flush();
+        DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
     }
 
     private static boolean failsAtOnce(EmbeddedGrid grid, LaunchSettings settings) {
@@ -115,8 +114,8 @@ final class ProgramGridSelector implements AutoCloseable {
         } catch (GridUnavailable e) {
             String why = NodeCard.whyNot().orElse(e.getMessage());
             if (preference == Preference.LASTING) {
-                requireNoStoppedNode();
-                requireNoStoredSpace();
+                StandInChecks.requireNoStoppedNode();
+                StandInChecks.requireNoStoredSpace();
                 if (network.expectsGrid() || NodeCard.whyNot().isPresent()) {
                     throw new GridUnavailable(why + ". " + OR_TEMPORARY, e);
                 }
@@ -126,29 +125,6 @@ final class ProgramGridSelector implements AutoCloseable {
             return start();
         }
         return join("run", lookup, network, null, preference, err);
-    }
-
-    /** Refuses a temporary space in place of that of a node which is set up on this machine. */
-    private static void requireNoStoppedNode() throws IOException {
-        for (Path home : NodeCard.running().isEmpty() ? NodeCard.homes() : List.<Path>of()) {
-            if ((Files.exists(new NodeFiles(home).settings()) || Files.exists(NodeCard.claimIn(home)))
-                    && !NodeCard.belongsToAnotherMachine(home)) {
-                throw new GridUnavailable("the node in " + home + " is not running; start it. " + OR_TEMPORARY);
-            }
-        }
-    }
-
-    /** Refuses a temporary space, in which a program would miss the entries of a space that this machine stores. */
-    private static void requireNoStoredSpace() throws IOException {
-        Path all = SpaceCommand.usualFolders();
-        try (Stream<Path> folders = Files.isDirectory(all) ? Files.list(all) : Stream.empty()) {
-            Optional<Path> stored =
-                    folders.sorted().filter(DataFolders::holdsData).findFirst();
-            if (stored.isPresent()) {
-                throw new GridUnavailable("no space is running, but this machine stores one in " + stored.get()
-                        + "; start it with `gridspace space NAME`. " + OR_TEMPORARY);
-            }
-        }
     }
 
     /** Starts a local grid with two workers. It serves its own console. */
@@ -182,11 +158,12 @@ final class ProgramGridSelector implements AutoCloseable {
                 return joined(command, lookup, onlySpace(lookup, mayHaveOwn), null, err);
             } else if (preference == Preference.LASTING) {
                 if (!network.isSpecified()) {
-                    requireNoStoppedNode();
+                    StandInChecks.requireNoStoppedNode();
                 }
                 if (lookup.network().areTrackersHere()) {
-                    requireNoStoredSpace();
+                    StandInChecks.requireNoStoredSpace();
                 }
+                StandInChecks.requireNoneRemembered(lookup.storedSpaces());
                 err.println(MESSAGE_PREFIX
                         + "the grid has no space. Starting a temporary one, whose entries end with the program");
                 err.flush();
@@ -194,6 +171,7 @@ final class ProgramGridSelector implements AutoCloseable {
             CloseOnShutdown<TemporarySpace> own = CloseOnShutdown.of(TemporarySpace.start(network.network()));
             if (preference == Preference.LASTING) { // the program may call System.exit, or get a signal
                 own.failAtExitIf(() -> reportsLoss(own.get(), err));
+                StandInChecks.watch(own.get(), network.network(), problem -> exit("run", problem, err));
             }
             try {
                 own.get().awaitRegistered(network.limit().longest());

@@ -3,6 +3,8 @@ package org.gridspace.cli.command;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.failure.GridUnavailable;
@@ -15,6 +17,7 @@ import org.gridspace.server.host.SpaceNameTakenException;
 final class TemporarySpace implements AutoCloseable {
     private final SpaceHost host;
     private final Identity identity;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     private TemporarySpace(SpaceHost host, Identity identity) {
         this.identity = identity;
@@ -45,9 +48,22 @@ final class TemporarySpace implements AutoCloseable {
         return host.localReplicas().getFirst().hasLastingData().join();
     }
 
+    /** Returns whether a program has used a class of entries or a named object, and so did more than run jobs. */
+    boolean hasServedData() {
+        return host.localReplicas().stream()
+                .anyMatch(replica ->
+                        replica.hasServedData().exceptionally(closing -> false).join());
+    }
+
+    /** Waits until the space is closed or the time has passed, and returns whether it is still open. */
+    boolean isOpenAfter(Duration time) throws InterruptedException {
+        return !closed.await(time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     /** Closes this process's session before the space, because the session would otherwise report a lost connection. */
     @Override
     public void close() throws IOException {
+        closed.countDown();
         try {
             SpaceClients.shared(host.address(), identity).close();
         } finally {

@@ -15,6 +15,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.StoredSpaces;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.server.host.BackupDownloader;
@@ -79,6 +80,11 @@ final class TrackerLookup implements GridLookup {
     @Override
     public List<FoundMember> workers() throws InterruptedException {
         return members(MemberQuery.WORKERS);
+    }
+
+    /** Returns the spaces on disk that the trackers remember. */
+    StoredSpaces storedSpaces() {
+        return search.discovery().storedSpaces();
     }
 
     /** Returns the URI with which programs connect to the space {@code name}. */

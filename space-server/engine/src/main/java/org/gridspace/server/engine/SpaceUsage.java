@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -103,6 +104,16 @@ public final class SpaceUsage {
             }
         }
         return types.nodes().stream().anyMatch(type -> !type.isJobEntry() && store.count(type) > 0);
+    }
+
+    /** Returns whether a client has used a class of entries other than those of jobs, or the space has a named object. */
+    public boolean hasServedData() {
+        return StreamSupport.stream(heaps.all().spliterator(), false)
+                        .anyMatch(heap -> NamedContents.isContainer(heap.name()))
+                || types.nodes().stream()
+                        .anyMatch(type -> !type.isJobEntry()
+                                && !type.isBookkeeping()
+                                && !type.type().levels().isEmpty());
     }
 
     /** Returns the total size of the fields of all entries, in bytes. */

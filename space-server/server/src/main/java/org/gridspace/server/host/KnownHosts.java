@@ -10,6 +10,7 @@ import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.StoredSpaces;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.vocabulary.HostPort;
 
@@ -53,7 +54,7 @@ public record KnownHosts(Map<HostPeer, String> names) {
     public static boolean isInMemory(List<FoundMember> members, UUID space) {
         return members.stream()
                 .map(FoundMember::info)
-                .anyMatch(info -> info.id().equals(space) && NameConflictResolver.isInMemory(info));
+                .anyMatch(info -> info.id().equals(space) && !StoredSpaces.isStored(info));
     }
 
     /** Returns whether the host of a space runs without {@code --data}, and so takes no part in replication. */

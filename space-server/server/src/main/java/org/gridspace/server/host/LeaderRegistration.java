@@ -248,6 +248,9 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
             SpaceAddress endpoint = address;
             if (endpoint != null && names == null) {
                 names = new NameConflictResolver(endpoint.spaceId(), endpoint.name(), this::isAlive);
+                if (attributes.remove(StartupNameCheck.STARTING) != null && member != null) {
+                    member.describe(info(endpoint));
+                }
                 checkNamePeriodically();
             }
         });

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.StoredSpaces;
 
 /**
  * Resolves a conflict between two running spaces with the same name. Such a conflict arises if no tracker was available
@@ -28,8 +29,8 @@ final class NameConflictResolver {
     static final Duration RECHECK_DELAY = Duration.ofSeconds(2);
 
     /**
-     * The number of checks after which this space yields if the other space should yield but does not. The first
-     * release never yields.
+     * The number of checks after which this space yields if the other space should yield but does not, because it
+     * cannot see this one.
      */
     private static final int MAX_CONFLICT_CHECKS = 3;
 
@@ -38,7 +39,7 @@ final class NameConflictResolver {
      * precedes one in memory; otherwise the one that registered earlier comes first.
      */
     private static final Comparator<FoundMember> ORDER = Comparator.comparing(
-                    (FoundMember space) -> isInMemory(space.info()))
+                    (FoundMember space) -> !StoredSpaces.isStored(space.info()))
             .thenComparing(FoundMember::since)
             .thenComparing(space -> space.info().id());
 
@@ -59,10 +60,6 @@ final class NameConflictResolver {
         this.alive = alive;
     }
 
-    static boolean isInMemory(MemberInfo space) {
-        return "memory".equals(space.attributes().getOrDefault("durability", "memory"));
-    }
-
     /** Returns the name under which the space should be advertised. */
     String name() {
         return yielded ? name + "~" + id.toString().substring(0, 8) : name;
@@ -80,7 +77,8 @@ final class NameConflictResolver {
         Optional<FoundMember> rival = members.stream()
                 .filter(member -> member.info().kind().equals(MemberInfo.SPACE)
                         && member.info().name().equals(name)
-                        && !member.info().id().equals(id))
+                        && !member.info().id().equals(id)
+                        && !StartupNameCheck.isStarting(member))
                 .min(ORDER)
                 .filter(alive);
         if (own.isEmpty()) {

@@ -197,7 +197,7 @@ public final class SpaceHost implements AutoCloseable {
                 server.address().name(), network, server.address().port());
         Deque<CloseStep> closeSteps = new ArrayDeque<>();
         try {
-            return start(config, server.address().spaceId(), null, closeSteps, registration -> {
+            return start(config, server.address().spaceId(), Map.of(), null, closeSteps, registration -> {
                 registration.opened();
                 return server;
             });
@@ -270,6 +270,7 @@ public final class SpaceHost implements AutoCloseable {
         return start(
                 config,
                 own.id(),
+                Map.of(StartupNameCheck.STARTING, "true"),
                 replicas,
                 closeSteps,
                 registration -> serve(config, own, participants, log, registration));
@@ -278,12 +279,14 @@ public final class SpaceHost implements AutoCloseable {
     private static SpaceHost start(
             SpaceHostConfig config,
             UUID id,
+            Map<String, String> firstAttributes,
             @Nullable ReplicaHost replicas,
             Deque<CloseStep> closeSteps,
             HostedSpace.ServerStarter server)
             throws IOException {
         Map<String, String> attributes =
                 new HashMap<>(replicas == null ? Map.of("durability", "memory") : replicas.attributes());
+        attributes.putAll(firstAttributes);
         StorageConfig storage = config.storage();
         if (storage != null && storage.replicas() > 1) {
             attributes.put(ReplicaReconciler.WANTED, Integer.toString(storage.replicas()));

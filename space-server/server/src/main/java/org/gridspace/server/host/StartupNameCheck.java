@@ -18,13 +18,23 @@ import org.gridspace.keys.Identity;
  * later. Stateless.
  */
 final class StartupNameCheck {
+    /** The attribute of a space that has not passed this check yet, and to which no other space gives up its name. */
+    static final String STARTING = "starting";
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration YIELD_TIMEOUT = Duration.ofSeconds(6);
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
-    private static final Comparator<FoundMember> BY_REGISTRATION = Comparator.comparing(FoundMember::since)
+
+    /** A running space comes before all that are starting, and these are in the order of their registration. */
+    private static final Comparator<FoundMember> BY_CLAIM = Comparator.comparing(StartupNameCheck::isStarting)
+            .thenComparing(FoundMember::since)
             .thenComparing(member -> member.info().id());
 
     private StartupNameCheck() {}
+
+    static boolean isStarting(FoundMember space) {
+        return space.info().attributes().containsKey(STARTING);
+    }
 
     static void requireFree(GridDiscovery discovery, String name, UUID id) throws SpaceNameTakenException {
         for (FoundSpace space : discovery.spaces(MemberQuery.SPACES.named(name))) {
@@ -35,10 +45,10 @@ final class StartupNameCheck {
     }
 
     /**
-     * Fails if another space registered the name first. When two spaces see each other, the one that registered later
+     * Fails if another space has the name. When two starting spaces see each other, the one that registered later
      * yields. A space that checked before the other registered does not see the conflict and stays. The earlier space
-     * therefore waits a while for the others to leave, and yields itself if they do not. Only a list that shows this
-     * space can prove that it is alone, because a tracker that answers too late seems to list nothing.
+     * therefore waits until the others have left, and yields if one of them has started or time runs out. Only a list that
+     * shows this space can prove that it is alone, because a tracker that answers too late seems to list nothing.
      */
     static void requireFirst(GridDiscovery discovery, SpaceAddress own, Identity identity)
             throws SpaceNameTakenException {
@@ -46,7 +56,7 @@ final class StartupNameCheck {
         while (true) {
             boolean isLate = System.nanoTime() - deadline >= 0;
             List<FoundSpace> running = discovery.members(MemberQuery.SPACES.named(own.name())).stream()
-                    .sorted(BY_REGISTRATION)
+                    .sorted(BY_CLAIM)
                     .flatMap(member -> FoundSpace.of(member.info(), identity).stream())
                     .filter(space -> is(space, own.spaceId()) || !hasPortOf(space, own) && space.isAlive(PROBE_TIMEOUT))
                     .toList();

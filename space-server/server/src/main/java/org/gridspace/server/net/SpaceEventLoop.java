@@ -152,6 +152,11 @@ final class SpaceEventLoop implements LocalReplica {
     }
 
     @Override
+    public CompletableFuture<Boolean> hasServedData() {
+        return ask(() -> service.usage().hasServedData());
+    }
+
+    @Override
     public CompletableFuture<Long> requests() {
         return ask(() -> requests);
     }

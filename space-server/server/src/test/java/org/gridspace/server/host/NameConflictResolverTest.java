@@ -43,10 +43,20 @@ class NameConflictResolverTest {
         assertThat(watch.name()).isEqualTo("render");
     }
 
-    /**
-     * A host of the first release does not check for name conflicts, so otherwise both spaces would keep the same name
-     * forever.
-     */
+    @Test
+    void look_anEarlierOneIsStillStarting_keepsTheName() {
+        var starting = new MemberInfo(
+                MemberInfo.SPACE,
+                "render",
+                UUID.randomUUID(),
+                "127.0.0.1:2",
+                Map.of(StartupNameCheck.STARTING, "true"));
+
+        assertThat(watch.check(List.of(own("memory"), new FoundMember(starting, Instant.EPOCH))))
+                .isFalse();
+        assertThat(watch.name()).isEqualTo("render");
+    }
+
     @Test
     void look_theOtherDoesNotStepAside_doesSoItself() {
         List<FoundMember> both = List.of(own("memory"), other("memory", 11));

@@ -111,9 +111,67 @@ class RunIT {
     }
 
     @Test
-    void run_whileTheOnlyHostIsStopped_failsIfDataIsLeftUnlessATemporarySpaceIsAskedFor() throws Exception {
+    void run_whileTheOnlyHostIsStopped_doesNotReadAnEmptySpace() throws Exception {
+        String tracker = "--tracker=" + grid.trackerAddress();
         grid.space().signal("TERM");
         grid.space().awaitExit(PATIENCE);
+
+        Launched refused = runCounter(List.of("-Dgridspace.directory=" + folder.resolve("elsewhere")), tracker);
+
+        assertThat(refused.out()).isEmpty();
+        assertThat(String.join("\n", refused.err())).contains("'render'", "is not running", "--temporary-space");
+    }
+
+    @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints
+    void run_beforeTheHostHasStarted_endsAConsumerButNotAJob() throws Exception {
+        destroyTheSpace();
+        Files.writeString(folder.resolve("Waiter.java"), """
+                import java.nio.file.*;
+                import org.gridspace.client.*;
+
+                record Order(int number) {}
+
+                void main(String[] args) throws Exception {
+                    try (var grid = org.gridspace.grid.Grid.connect();
+                            var pool = grid.executor("waiter")) {
+                        System.err.println("task " + pool.submit(() -> 7).get());
+                        if (args[0].equals("take")) {
+                            grid.typedSpace().take(Query.of(Order.class), TypedSpace.FOREVER);
+                        }
+                        while (!Files.exists(Path.of("done"))) {
+                            pool.submit(() -> 7).get();
+                        }
+                    }
+                }
+                """);
+        String tracker = "--tracker=" + grid.trackerAddress();
+
+        try (Launched job = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Waiter.java", "job")) {
+            job.awaitErr("task 7");
+            try (Launched consumer = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Waiter.java", "take")) {
+                consumer.awaitErr("task 7");
+                try (Launched host = Launched.gridspace("space", "shop", tracker, "--durability=memory")) {
+                    host.awaitReady();
+
+                    assertThat(consumer.awaitExit(PATIENCE)).isEqualTo(4);
+                    assertThat(String.join("\n", consumer.err())).contains("'shop' has started", "--temporary-space");
+                    Files.createFile(folder.resolve("done"));
+                    assertThat(job.awaitExit(PATIENCE)).as("%s", job.err()).isZero();
+                }
+            }
+        }
+    }
+
+    private void destroyTheSpace() throws Exception {
+        try (Launched destroy = Launched.gridspace("destroy", "render", "--yes", "--tracker", grid.trackerAddress())) {
+            assertThat(destroy.awaitExit(PATIENCE)).as("%s", destroy.err()).isZero();
+        }
+    }
+
+    @Test
+    void run_inAGridWithoutASpace_failsIfDataIsLeftUnlessATemporarySpaceIsAskedFor() throws Exception {
+        destroyTheSpace();
         Files.writeString(folder.resolve("Checkout.java"), """
                 import org.gridspace.client.*;
 
