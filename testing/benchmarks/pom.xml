@@ -58,9 +58,7 @@
                 <artifactItem><groupId>net.jini</groupId><artifactId>jsk-platform</artifactId><version>${river.version}</version></artifactItem>
                 <artifactItem><groupId>net.jini</groupId><artifactId>jsk-lib</artifactId><version>${river.version}</version></artifactItem>
                 <artifactItem><groupId>net.jini</groupId><artifactId>jsk-dl</artifactId><version>${river.version}</version></artifactItem>
-                <artifactItem><groupId>net.jini</groupId><artifactId>jsk-policy</artifactId><version>${river.version}</version></artifactItem>
                 <artifactItem><groupId>net.jini</groupId><artifactId>jsk-resources</artifactId><version>${river.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.river</groupId><artifactId>start</artifactId><version>${river.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.river</groupId><artifactId>reggie-dl</artifactId><version>${river.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.river</groupId><artifactId>outrigger</artifactId><version>${river.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.river</groupId><artifactId>outrigger-dl</artifactId><version>${river.version}</version></artifactItem>

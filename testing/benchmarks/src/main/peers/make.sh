@@ -4,7 +4,7 @@
 set -eu
 here=$(dirname "$0")
 mkdir -p "$3"
-cp "$here"/*.config "$here"/*.policy "$3"/
+cp "$here"/*.config "$3"/
 rm -rf "$3/activation" "$3/source"
 mkdir -p "$3/activation" "$3/source/java/rmi/activation"
 for file in "$2"/*.java; do

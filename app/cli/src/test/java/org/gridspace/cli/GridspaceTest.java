@@ -172,8 +172,8 @@ class GridspaceTest {
                 Arguments.of("bench --max-entries 0", "gridspace bench: --max-entries 0: must be at least 1"),
                 Arguments.of(
                         "bench --without blitz",
-                        "gridspace bench: --without blitz: must be one of outrigger, outrigger-flat, redis, beanstalkd,"
-                                + " nats, tcp, gridspace, local, watched, threads, hazelcast, ignite, dask, ray"),
+                        "gridspace bench: --without blitz: must be one of outrigger, redis, beanstalkd,"
+                                + " nats, tcp, gridspace, local, remote, watched, threads, hazelcast, ignite, dask, ray"),
                 Arguments.of(
                         "bench backlog --backlog 1k", "gridspace bench: --backlog 1k: must be between 1m and 1000g"),
                 Arguments.of("bench scale --nodes 1", "gridspace bench: --nodes 1: must be between 2 and 4000"),

@@ -42,8 +42,7 @@ import picocli.CommandLine.Parameters;
         header = "Benchmark the space and the grid against other systems.",
         description = {
             "Each benchmark is called a row. The rows that measure a space run the same workloads against several servers in turn, each in its own process:"
-                    + " Gridspace; Outrigger 2.2.3 with Mahalo, once under River's service starter with a"
-                    + " security manager and once with neither (outrigger-flat); Redis, beanstalkd and NATS,"
+                    + " Gridspace; Outrigger 2.2.3 with Mahalo; Redis, beanstalkd and NATS,"
                     + " if they are installed; and a"
                     + " bare TCP echo server. Kryo and the NATS client are downloaded from your Maven repositories"
                     + " when needed. The report shows the median and range over all rounds, and the"
@@ -51,7 +50,7 @@ import picocli.CommandLine.Parameters;
                     + " it uses 200-byte payloads, loopback and an in-memory space. All processes stop when"
                     + " the command exits. Running all space rows takes about half an hour.",
             "The task rows measure tasks from submit to get on two workers, and check every result. They compare"
-                    + " Gridspace with Grid.local (local), Gridspace while a console shows the job (watched),"
+                    + " Gridspace with Grid.local (local), Gridspace as between machines (remote), Gridspace while a console shows the job (watched),"
                     + " a JDK thread pool (threads), Hazelcast 5.7.0 and Ignite"
                     + " 2.18.0, which are downloaded from your Maven repositories when needed, and Dask and Ray, if"
                     + " they are installed. One round of all task rows takes about a quarter of an hour.",
@@ -105,8 +104,8 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             paramLabel = "SYSTEM",
             split = ",",
             description =
-                    "Systems to skip, separated by commas: outrigger (both variants), outrigger-flat, redis, beanstalkd, nats, tcp,"
-                            + " gridspace (only in the task rows), local, watched, threads, hazelcast, ignite, dask or ray. Default: none.")
+                    "Systems to skip, separated by commas: outrigger, redis, beanstalkd, nats, tcp,"
+                            + " gridspace (only in the task rows), local, remote, watched, threads, hazelcast, ignite, dask or ray. Default: none.")
     private List<String> without = new ArrayList<>();
 
     @Option(
@@ -352,8 +351,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
 
     private static Map<String, List<PeerName>> systemsByName() {
         Map<String, List<PeerName>> systems = new LinkedHashMap<>();
-        systems.put("outrigger", List.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
-        systems.put("outrigger-flat", List.of(PeerName.OUTRIGGER_FLAT));
+        systems.put("outrigger", List.of(PeerName.OUTRIGGER));
         systems.put("redis", List.of(PeerName.REDIS));
         systems.put("beanstalkd", List.of(PeerName.BEANSTALKD));
         systems.put("nats", List.of(PeerName.NATS));

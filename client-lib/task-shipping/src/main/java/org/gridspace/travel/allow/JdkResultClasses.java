@@ -11,6 +11,7 @@ final class JdkResultClasses {
             "java.io.ByteArrayInputStream",
             "java.io.ByteArrayOutputStream",
             "java.io.Reader",
+            "java.io.Reader$2", // the inside of a StringReader
             "java.io.StringReader",
             "java.io.StringWriter",
             "java.io.Writer",

@@ -106,14 +106,15 @@ public final class SpaceUsage {
         return types.nodes().stream().anyMatch(type -> !type.isJobEntry() && store.count(type) > 0);
     }
 
-    /** Returns whether a client has used a class of entries other than those of jobs, or the space has a named object. */
+    /** Returns whether a client has used a class of entries that is not based on one of the grid's, or the space has a named object. */
     public boolean hasServedData() {
         return StreamSupport.stream(heaps.all().spliterator(), false)
                         .anyMatch(heap -> NamedContents.isContainer(heap.name()))
                 || types.nodes().stream()
-                        .anyMatch(type -> !type.isJobEntry()
-                                && !type.isBookkeeping()
-                                && !type.type().levels().isEmpty());
+                        .map(type -> type.type().levels())
+                        .anyMatch(levels -> !levels.isEmpty()
+                                && levels.stream()
+                                        .noneMatch(level -> level.className().startsWith("org.gridspace.")));
     }
 
     /** Returns the total size of the fields of all entries, in bytes. */

@@ -22,7 +22,7 @@ public interface LocalReplica {
     /** Returns whether the space has entries other than those of jobs, or named objects that do not expire. */
     CompletableFuture<Boolean> hasLastingData();
 
-    /** Returns whether a client has used a class of entries other than those of jobs, or the space has a named object. */
+    /** Returns whether a client has used a class of entries that is not based on one of the grid's, or the space has a named object. */
     CompletableFuture<Boolean> hasServedData();
 
     /** Returns the number of requests that clients have sent to this replica. The future fails if the replica is closed. */

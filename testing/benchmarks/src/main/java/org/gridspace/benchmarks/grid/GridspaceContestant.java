@@ -55,6 +55,8 @@ final class GridspaceContestant implements Contestant {
         LOCAL,
         /** A space and two workers run as services. */
         SERVICES,
+        /** The services pass large values over their connections, as they do between machines. */
+        REMOTE,
         /** A {@link JobPageReader} watches the services. */
         WATCHED,
         /** The services have credentials, and a {@link DelayProxy} separates the space from all other processes. */
@@ -159,6 +161,7 @@ final class GridspaceContestant implements Contestant {
     private List<String> options(Session session, String member) {
         Object keys = topology == Topology.DISTANT ? keys(session, member).path() : "none";
         return new ArrayList<>(List.of(
+                "-Dgridspace.local-results=" + (topology != Topology.REMOTE),
                 "-Dgridspace.home=" + session.folder().resolve("home"),
                 "-D" + ProcessCredentials.PROPERTY + "=" + keys));
     }

@@ -20,6 +20,7 @@ public final class TaskBenchmark {
     public static final List<PeerName> SYSTEMS = List.of(
             PeerName.GRIDSPACE,
             PeerName.LOCAL,
+            PeerName.REMOTE,
             PeerName.WATCHED,
             PeerName.THREADS,
             PeerName.HAZELCAST,
@@ -66,6 +67,7 @@ public final class TaskBenchmark {
         return switch (system) {
             case GRIDSPACE -> new GridspaceContestant(Topology.SERVICES, notes::add);
             case LOCAL -> new GridspaceContestant(Topology.LOCAL, notes::add);
+            case REMOTE -> new GridspaceContestant(Topology.REMOTE, notes::add);
             case WATCHED -> new GridspaceContestant(Topology.WATCHED, notes::add);
             case THREADS -> new ThreadPoolContestant();
             case HAZELCAST -> HazelcastOrIgniteContestant.hazelcast(options);

@@ -174,6 +174,8 @@ public enum TaskRow {
     boolean appliesTo(PeerName system) {
         if (system == PeerName.WATCHED) {
             return this == TRIVIAL || this == ONE_MILLI || this == TEN_MILLIS;
+        } else if (system == PeerName.REMOTE) {
+            return this == CHAIN || this == BROADCAST || this == RESULTS || this == CAPTURED;
         }
         return switch (this) {
             case START, EXIT -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local

@@ -9,12 +9,12 @@ import org.gridspace.benchmarks.process.Supervised;
 /**
  * Starts Apache River's in-memory JavaSpace (Outrigger 2.2.3) and its transaction manager (Mahalo) in one process.
  * River refers to {@code java.rmi.activation}, which JDK 17 removed, so those classes are patched in. Clients use
- * River's original jars instead of the Gridspace build of River.
+ * River's original jars instead of the Gridspace build of River. The services are started directly, because River's
+ * service starter needs a security manager.
  *
- * @param name selects whether the services are started through River's service starter or directly
  * @param files the location of the jars
  */
-public record OutriggerPeer(PeerName name, OutriggerFiles files) implements BenchmarkPeer {
+public record OutriggerPeer(OutriggerFiles files) implements BenchmarkPeer {
     /** The Gridspace build of River, which is removed from the class path of the clients. */
     private static final String GRIDSPACE_RIVER_JAR = "gridspace-river";
 
@@ -22,33 +22,20 @@ public record OutriggerPeer(PeerName name, OutriggerFiles files) implements Benc
             List.of("jsk-platform", "jsk-lib", "jsk-resources", "outrigger-dl", "mahalo-dl", "reggie-dl");
 
     @Override
+    public PeerName name() {
+        return PeerName.OUTRIGGER;
+    }
+
+    @Override
     public RunningServer start() throws IOException, InterruptedException {
-        List<String> flat = new ArrayList<>();
-        flat.add(JavaCommand.classPathEntryOf(Supervised.class));
-        flat.addAll(files.jars());
+        List<String> classPath = new ArrayList<>();
+        classPath.add(JavaCommand.classPathEntryOf(Supervised.class));
+        classPath.addAll(files.jars());
         return ServerLauncher.startWithTracker(
-                name,
-                tracker -> name == PeerName.OUTRIGGER ? standard(tracker) : directly(tracker, flat),
-                new JavaCommand(patched(), clientClassPath()));
+                name(), tracker -> server(tracker, classPath), new JavaCommand(patched(), clientClassPath()));
     }
 
-    private List<String> standard(String tracker) {
-        List<String> options = serverOptions(tracker);
-        options.addAll(List.of(
-                "-Djava.security.policy=" + files.file("all.policy"),
-                "-Djava.rmi.server.useCodebaseOnly=false",
-                "--add-exports=java.base/sun.security.provider=ALL-UNNAMED"));
-        var classPath = List.of(
-                JavaCommand.classPathEntryOf(Supervised.class),
-                files.jar("start"),
-                files.jar("jsk-platform"),
-                files.jar("jsk-policy"),
-                files.jar("jsk-resources"));
-        return new JavaCommand(options, classPath)
-                .run(Supervised.class, "com.sun.jini.start.ServiceStarter", files.file("start.config"));
-    }
-
-    private List<String> directly(String tracker, List<String> classPath) {
+    private List<String> server(String tracker, List<String> classPath) {
         return new JavaCommand(serverOptions(tracker), classPath)
                 .run(
                         Supervised.class,
@@ -61,15 +48,13 @@ public record OutriggerPeer(PeerName name, OutriggerFiles files) implements Benc
 
     private List<String> serverOptions(String tracker) {
         List<String> options = patched();
-        options.addAll(List.of(
-                ServerLauncher.HEAP,
-                "-Dgridspace.bench.peers=" + files.folder(),
-                "-Dgridspace.bench.tracker=" + tracker));
+        options.addAll(List.of(ServerLauncher.HEAP, "-Dgridspace.bench.tracker=" + tracker));
         return options;
     }
 
     private List<String> patched() {
         return new ArrayList<>(List.of(
+                "-Djava.rmi.server.RMIClassLoaderSpi=default", // River's own provider needs a security policy
                 "--patch-module=java.rmi=" + files.file("activation"),
                 "--add-exports=java.rmi/java.rmi.activation=ALL-UNNAMED"));
     }

@@ -20,10 +20,8 @@ public enum PeerName {
     NO_DRAIN("no drain"),
     /** Gridspace without the condition or the groups whose cost is measured. */
     PLAIN("plain"),
-    /** Outrigger and Mahalo, started by River's service starter under a security manager. */
+    /** Outrigger and Mahalo. */
     OUTRIGGER("outrigger"),
-    /** Outrigger and Mahalo, started directly and without a security manager. */
-    OUTRIGGER_FLAT("outrigger flat"),
     /** Redis, if it is installed. */
     REDIS("redis"),
     /** Redis, with the confirmation of an item and the reservation of the next in one write. */
@@ -46,6 +44,8 @@ public enum PeerName {
     RAFT("bare raft"),
     /** Gridspace with {@code Grid.local} instead of separate services. */
     LOCAL("local"),
+    /** Gridspace without the folder through which processes of one machine pass large values. */
+    REMOTE("remote"),
     /** Gridspace with a console whose job page is open. */
     WATCHED("watched"),
     /** A JDK thread pool. */

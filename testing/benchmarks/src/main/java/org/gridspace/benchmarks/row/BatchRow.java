@@ -28,7 +28,7 @@ final class BatchRow implements BenchmarkRow {
                 "batches", Map.of("size", SIZE, "millis", runner.scale().turnMillis()));
         Map<PeerName, ClientProcess> clients = runner.prepare(
                 WORK,
-                List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT, PeerName.REDIS),
+                List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.REDIS),
                 peer -> runner.server(peer).client());
         Map<PeerName, RowRunner.Measurement> columns = RowRunner.measurements(clients, client -> client.run(request));
         var withKryo = new WorkloadRequest("kryoBatches", request.settings());

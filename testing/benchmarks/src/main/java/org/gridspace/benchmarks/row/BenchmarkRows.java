@@ -6,11 +6,11 @@ import org.gridspace.benchmarks.peer.PeerName;
 /** Lists all benchmarks (each a {@link BenchmarkRow}) in the order in which they run. */
 public final class BenchmarkRows {
     /** The JavaSpaces implementations: Gridspace and both variants of Outrigger. */
-    static final List<PeerName> SPACES = List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT);
+    static final List<PeerName> SPACES = List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER);
 
     /** All peers that can run the write and take workload. */
     static final List<PeerName> ALL_PEERS =
-            List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT, PeerName.REDIS, PeerName.TCP);
+            List.of(PeerName.GRIDSPACE, PeerName.OUTRIGGER, PeerName.REDIS, PeerName.TCP);
 
     private BenchmarkRows() {}
 

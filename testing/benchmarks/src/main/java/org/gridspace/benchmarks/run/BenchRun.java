@@ -42,6 +42,7 @@ public final class BenchRun {
             PeerName.EMPTY_SPACE,
             PeerName.PLAIN,
             PeerName.LOCAL,
+            PeerName.REMOTE,
             PeerName.WATCHED);
 
     private final BenchOptions options;
@@ -112,8 +113,7 @@ public final class BenchRun {
                 new TlsPeer()));
         Optional<OutriggerFiles> files = OutriggerFiles.find();
         if (files.isPresent()) {
-            peers.add(new OutriggerPeer(PeerName.OUTRIGGER, files.get()));
-            peers.add(new OutriggerPeer(PeerName.OUTRIGGER_FLAT, files.get()));
+            peers.add(new OutriggerPeer(files.get()));
         } else {
             progress.accept("Skipping Outrigger because this installation does not include its jars");
         }

@@ -21,7 +21,7 @@ class TaskBenchmarkTest {
         BenchmarkResults measured = new TaskBenchmark(options, line -> {})
                 .run(
                         List.of(TaskRow.TRIVIAL),
-                        Set.of(PeerName.GRIDSPACE, PeerName.LOCAL, PeerName.WATCHED, PeerName.THREADS),
+                        Set.of(PeerName.GRIDSPACE, PeerName.LOCAL, PeerName.REMOTE, PeerName.WATCHED, PeerName.THREADS),
                         1);
         assertThat(measured.metrics()).isEmpty();
         assertThat(measured.notes())

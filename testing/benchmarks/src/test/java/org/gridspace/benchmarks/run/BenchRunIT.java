@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BenchRunIT {
     @Test
     void run_besideOutrigger_measuresBothAndLeavesNoProcess() throws Exception {
-        String table = run("write-take", EnumSet.of(PeerName.OUTRIGGER_FLAT, PeerName.REDIS));
+        String table = run("write-take", EnumSet.of(PeerName.REDIS));
         assertThat(table).doesNotContain("not available");
         assertThat(table.lines().filter(line -> line.startsWith("write + take, 16 threads, op/s")))
                 .singleElement()
@@ -40,16 +40,14 @@ class BenchRunIT {
 
     @Test
     void run_ourselvesAlone_measuresWhatNeedsNobodyElse() throws Exception {
-        String table = run(
-                "hand-off",
-                EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT, PeerName.REDIS, PeerName.TCP, PeerName.JVM));
+        String table = run("hand-off", EnumSet.of(PeerName.OUTRIGGER, PeerName.REDIS, PeerName.TCP, PeerName.JVM));
         assertThat(table).containsPattern("2 processes, p50 µs +[0-9.]+");
         assertThat(table).doesNotContain("outrigger", "speed-up");
     }
 
     @Test
     void run_counter_countsExactlyFromSeveralProcesses() throws Exception {
-        String table = run("counter", EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
+        String table = run("counter", EnumSet.of(PeerName.OUTRIGGER));
         assertThat(table).containsPattern("4 processes, op/s +[0-9.]+").doesNotContain("not available");
         assertThat(table).containsPattern("read, 1 process, requests/op +0\\s");
     }
@@ -132,7 +130,7 @@ class BenchRunIT {
 
     @Test
     void run_batches_comparesWithRedisWithAndWithoutKryo() throws Exception {
-        String table = run("batches", EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT), 1);
+        String table = run("batches", EnumSet.of(PeerName.OUTRIGGER), 1);
         assertThat(table).containsPattern("entries/s +[0-9]").doesNotContain("not available");
         assertThat(table.matches("(?s).*redis +redis with kryo.*"))
                 .isEqualTo(InstalledPeer.redis().isPresent());

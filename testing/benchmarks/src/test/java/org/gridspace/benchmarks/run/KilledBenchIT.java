@@ -29,7 +29,7 @@ class KilledBenchIT {
 
         /** Runs the comparison. */
         public static void main(String[] args) throws Exception {
-            var without = EnumSet.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT);
+            var without = EnumSet.of(PeerName.OUTRIGGER);
             new BenchRun(
                             new BenchOptions(
                                     List.of("write-take"), LONG, without, null, TaskOptions.NONE, ScaleOptions.NONE),

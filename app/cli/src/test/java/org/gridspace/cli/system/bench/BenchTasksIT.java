@@ -59,6 +59,17 @@ class BenchTasksIT {
         }
     }
 
+    @Test
+    void bench_asBetweenMachines_measuresOnlyTheRowsWithLargeData() throws Exception {
+        String[] arguments = {"bench", "trivial", "results", "--quick", "--size=0.01", "--with=remote"};
+        try (Launched run = Launched.gridspaceIn(folder, List.of(ShortLivedJvm.SANDBOXES), arguments)) {
+            assertThat(run.awaitExit(Launched.LONGEST)).as("%s", run.err()).isZero();
+            assertThat(String.join("\n", run.out()))
+                    .containsPattern("(?m)^results, .*  [0-9]")
+                    .doesNotContainPattern("(?m)^trivial");
+        }
+    }
+
     /** Returns the report, after checking that it and the JSON file have the values of each row. */
     private String bench(String... rows) throws Exception {
         Path json = folder.resolve("results.json");

@@ -111,21 +111,33 @@ class RunIT {
     }
 
     @Test
-    void run_whileTheOnlyHostIsStopped_doesNotReadAnEmptySpace() throws Exception {
+    void run_whileAHostWithItsOwnFolderIsStopped_doesNotReadAnEmptySpaceUntilThatIsDestroyed() throws Exception {
+        stopTheSpace();
         String tracker = "--tracker=" + grid.trackerAddress();
-        grid.space().signal("TERM");
-        grid.space().awaitExit(PATIENCE);
+        String[] start = {"space", "shop", tracker, "--data=" + folder.resolve("shop")};
+        try (Launched host = Launched.gridspace(start)) {
+            host.awaitReady();
+            host.signal("TERM");
+            host.awaitExit(PATIENCE);
+        }
 
-        Launched refused = runCounter(List.of("-Dgridspace.directory=" + folder.resolve("elsewhere")), tracker);
+        Launched refused = runCounter(List.of(), tracker);
 
         assertThat(refused.out()).isEmpty();
-        assertThat(String.join("\n", refused.err())).contains("'render'", "is not running", "--temporary-space");
+        assertThat(String.join("\n", refused.err())).contains("'shop'", "is not running", "--temporary-space");
+        try (Launched host = Launched.gridspace(start)) {
+            host.awaitReady();
+            try (Launched destroy = Launched.gridspace("destroy", "shop", "--yes", tracker)) {
+                assertThat(destroy.awaitExit(PATIENCE)).as("%s", destroy.err()).isZero();
+            }
+        }
+        assertThat(runCounter(List.of(), tracker).out()).containsExactly("1");
     }
 
     @Test
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints
     void run_beforeTheHostHasStarted_endsAConsumerButNotAJob() throws Exception {
-        destroyTheSpace();
+        stopTheSpace();
         Files.writeString(folder.resolve("Waiter.java"), """
                 import java.nio.file.*;
                 import org.gridspace.client.*;
@@ -151,7 +163,7 @@ class RunIT {
             job.awaitErr("task 7");
             try (Launched consumer = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Waiter.java", "take")) {
                 consumer.awaitErr("task 7");
-                try (Launched host = Launched.gridspace("space", "shop", tracker, "--durability=memory")) {
+                try (Launched host = Launched.gridspace("space", "shop", tracker)) {
                     host.awaitReady();
 
                     assertThat(consumer.awaitExit(PATIENCE)).isEqualTo(4);
@@ -163,15 +175,14 @@ class RunIT {
         }
     }
 
-    private void destroyTheSpace() throws Exception {
-        try (Launched destroy = Launched.gridspace("destroy", "render", "--yes", "--tracker", grid.trackerAddress())) {
-            assertThat(destroy.awaitExit(PATIENCE)).as("%s", destroy.err()).isZero();
-        }
+    private void stopTheSpace() throws Exception {
+        grid.space().signal("TERM");
+        grid.space().awaitExit(PATIENCE);
     }
 
     @Test
     void run_inAGridWithoutASpace_failsIfDataIsLeftUnlessATemporarySpaceIsAskedFor() throws Exception {
-        destroyTheSpace();
+        stopTheSpace();
         Files.writeString(folder.resolve("Checkout.java"), """
                 import org.gridspace.client.*;
 
@@ -207,8 +218,7 @@ class RunIT {
 
     @Test
     void run_whileASpaceThatThisMachineStoresIsStopped_doesNotReadAnEmptyOne() throws Exception {
-        grid.space().signal("TERM");
-        grid.space().awaitExit(PATIENCE);
+        stopTheSpace();
         List<String> java = List.of("-Dgridspace.directory=" + folder.resolve("home"));
         String tracker = "--tracker=" + grid.trackerAddress();
         try (Launched host = Launched.gridspaceIn(folder, java, "space", "shop", tracker)) {
