@@ -32,7 +32,7 @@ final class GridspaceContestant implements Contestant {
     /** Matches the jars that a project gets with gridspace-local. */
     private static final Pattern LOCAL_JARS =
             Pattern.compile("(gridspace-(client|river|local|space|engine|tracker|worker|policy|sandbox-runtime)"
-                    + "|netty-(buffer|common|resolver|transport|handler|codec-base)"
+                    + "|netty-(buffer|common|resolver|transport|handler|codec-base|codec-http)"
                     + "|fastutil|commons-pool2|caffeine|jackson)-.*");
 
     /** The properties of the {@code gridspace} command that its services also have. */
