@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -109,7 +110,8 @@ final class ConnectedGrid implements HostedGrid {
                 workers == null ? null : new WorkerAvailabilityMonitor(workers, placement.hasOwnWorkers()),
                 placement,
                 new UploadedClassPathCache(),
-                JobTasks.newMemoryLimit());
+                JobTasks.newMemoryLimit(),
+                new AtomicBoolean(placement == WorkerPlacement.LOCAL));
     }
 
     /**

@@ -187,7 +187,7 @@ final class TaskSubmitter {
                 entry.task = TaskLineage.OF_BATCH.prependTo(packed.bytes());
             }
             var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
-            tasks.send(submitted, entry, sharing, statusReader, recorder);
+            tasks.send(submitted, entry, captured.bodyBytes(), sharing, statusReader, recorder);
             sent = true;
         } finally {
             if (!sent) {

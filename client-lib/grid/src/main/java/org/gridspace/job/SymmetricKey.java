@@ -1,6 +1,5 @@
 package org.gridspace.job;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -26,9 +25,6 @@ final class SymmetricKey {
 
     /** An initialized {@code Mac} for each thread, because looking up the algorithm takes longer than a short code. */
     private final ThreadLocal<Mac> macs = ThreadLocal.withInitial(this::newMac);
-
-    /** Created at its first use. Threads that race create equal ones. */
-    private volatile @Nullable NhHash shortener;
 
     SymmetricKey(byte[] secret) {
         key = new SecretKeySpec(secret, MAC);
@@ -89,20 +85,6 @@ final class SymmetricKey {
             mac.update(part);
         }
         return mac.doFinal();
-    }
-
-    /** Returns the authentication code of a long message, several times faster than {@link #mac} without SHA instructions. */
-    byte[] macOfLong(byte[] message) {
-        NhHash hash = shortener;
-        if (hash == null) {
-            var secret = new ByteArrayOutputStream();
-            while (secret.size() < NhHash.KEY_BYTES) {
-                secret.writeBytes(mac("key of NH", part(secret.size())));
-            }
-            hash = new NhHash(secret.toByteArray());
-            shortener = hash;
-        }
-        return mac("long message", part(message.length), hash.of(message));
     }
 
     private Mac newMac() {

@@ -39,9 +39,9 @@ public interface BlobStore {
         return true;
     }
 
-    /** Returns whether a file costs less {@linkplain FileContent#carried inside} this task than as a blob, and if so records that. */
-    default boolean tryCarry(FileContent content) {
-        return false;
+    /** Like {@link #store}, for a body that fits into an entry. Returns null unless it can reach its worker as a file. */
+    default @Nullable String tryStoreBody(Content content) {
+        return null;
     }
 
     /** Returns the codec for the values that the job's tasks share, or null if they share none. */

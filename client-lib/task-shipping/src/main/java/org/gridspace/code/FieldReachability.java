@@ -72,7 +72,6 @@ public final class FieldReachability {
 
     private boolean isNeeded = true;
     private boolean usesSpaceState;
-    private boolean passesValues;
     private boolean createsSynchronizers;
     private boolean usesReflection;
     private final Map<Member, ClassLoader> calls = new HashMap<>();
@@ -121,10 +120,6 @@ public final class FieldReachability {
     /** Returns whether the code makes one of the {@link SpaceStateCalls}. */
     boolean usesSpaceState() {
         return usesSpaceState;
-    }
-
-    boolean passesValues() {
-        return passesValues;
     }
 
     /** See {@link SpaceStateCalls#createsSynchronizer}. */
@@ -484,7 +479,6 @@ public final class FieldReachability {
         usesReflection |= owner.startsWith("java/")
                 && REFLECTION.matcher(owner + "." + name).matches();
         createsSynchronizers |= SpaceStateCalls.createsSynchronizer(owner, name);
-        passesValues |= SpaceStateCalls.passesValue(owner, name);
         usesSpaceState |= SpaceStateCalls.includes(owner, name)
                 || SpaceStateCalls.passesSpace(owner, descriptor) && followed.tree(owner, loader) == null;
         if (isNeeded || usesReflection || !dynamicMembers.isEmpty()) {

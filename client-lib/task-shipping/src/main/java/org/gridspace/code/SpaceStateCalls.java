@@ -22,11 +22,6 @@ final class SpaceStateCalls {
         return !owner.startsWith(TASK_API) && SPACE_TYPES.stream().anyMatch(parameters::contains);
     }
 
-    /** Returns whether a call passes a value to a subtask or to a later attempt. */
-    static boolean passesValue(String owner, String method) {
-        return owner.equals(TASK_API + "JobSpace") && (method.equals("submit") || method.equals("checkpoint"));
-    }
-
     /** Returns whether a call creates a synchronizer without a name, which needs the job's heap once it is passed on. */
     static boolean createsSynchronizer(String owner, String method) {
         return owner.startsWith(TASK_API + "sync/") && method.equals("<init>");

@@ -153,11 +153,6 @@ final class TaskAnalysis {
         return usesSharedObjects;
     }
 
-    /** Returns whether the tasks can pass their values on other than by returning them. */
-    boolean passesValues() {
-        return usesSpaceState() || reachability != null && reachability.passesValues();
-    }
-
     /** Returns whether the tasks use shared objects, locks or entries. */
     boolean usesSpaceState() {
         return usesSharedObjects

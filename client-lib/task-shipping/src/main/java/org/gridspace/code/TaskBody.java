@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The serialized {@linkplain TaskEnvelope#body body} of one task, without its large values. Confined to one thread. */
 final class TaskBody {
+    /** A smaller body costs less in its entry than in a file. */
+    private static final int MIN_FILE_BYTES = 128 << 10;
+
     private final Object task;
     private @Nullable Object[] root;
     private final BlobStore blobs;
@@ -26,6 +29,8 @@ final class TaskBody {
 
     /** Null if the body is too large for an entry. */
     private @Nullable List<byte[]> pieces;
+
+    private long length;
 
     /** Keeps what is written in pieces, so that a large task is copied only once more. Drops it all if it is large enough for a blob. */
     private static final class BoundedOutput extends OutputStream {
@@ -102,6 +107,7 @@ final class TaskBody {
         } catch (IOException e) {
             throw unsendable(e);
         }
+        length = out.count;
         pieces = out.isExceeded() ? null : out.pieces;
     }
 
@@ -137,12 +143,25 @@ final class TaskBody {
         return hooks;
     }
 
-    /** Returns the whole task. A body that is too large for an entry is stored as a blob, if the space allows it. */
+    private @Nullable String tryStore(List<byte[]> body) {
+        return length < MIN_FILE_BYTES
+                ? null
+                : blobs.tryStoreBody(out -> {
+                    for (byte[] piece : body) {
+                        out.write(piece);
+                    }
+                });
+    }
+
+    /** Returns the whole task. A large body is stored apart if it can pass as a file, or is too large for an entry. */
     byte[] toEnvelope(byte[] environment, byte[] constant) {
-        if (pieces != null) {
-            return TaskEnvelope.encode(environment, constant, pieces, false);
+        List<byte[]> inMemory = pieces;
+        String name = inMemory == null
+                ? blobs.store(out -> ObjectGraph.write(root, out, newHooks.get()))
+                : tryStore(inMemory);
+        if (inMemory != null && name == null) {
+            return TaskEnvelope.encode(environment, constant, inMemory, false);
         }
-        String name = blobs.store(out -> ObjectGraph.write(root, out, newHooks.get()));
         try {
             byte[] body =
                     name == null ? ObjectGraph.write(root, newHooks.get()) : name.getBytes(StandardCharsets.UTF_8);

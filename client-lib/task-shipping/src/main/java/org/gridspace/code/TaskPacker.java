@@ -233,9 +233,7 @@ public final class TaskPacker {
 
     private static TaskWriteHooks taskHooks(
             TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {
-        return hooks(kind, function, rules, blobs)
-                .carryingFiles(!kind.passesValues())
-                .advancing(kind.advancedTools());
+        return hooks(kind, function, rules, blobs).advancing(kind.advancedTools());
     }
 
     private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {

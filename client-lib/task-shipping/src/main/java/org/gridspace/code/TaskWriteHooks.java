@@ -65,7 +65,10 @@ final class TaskWriteHooks implements WriteHooks {
     private final List<Object> generators = new ArrayList<>(0);
     private final List<PublishedValue<?>> publishedValues = new ArrayList<>(0);
     private final Map<Class<?>, String> processLocalCopies = new HashMap<>();
-    private final List<FileContent> storedFiles = new ArrayList<>(0);
+
+    /** The files that are stored apart, with the forms in which they were written. */
+    private final Map<FileContent, FileContent> storedFiles = new HashMap<>();
+
     private final Set<Class<?>> capturedSynchronizers = new HashSet<>();
     private boolean hasReachedFunction;
     private long smallFileBytes;
@@ -79,7 +82,6 @@ final class TaskWriteHooks implements WriteHooks {
 
     private boolean isProcessBound;
     private boolean sendsAllFields;
-    private boolean mayCarryFiles;
     private Set<Class<?>> advancedTools = Set.of();
     private @Nullable Calendar ofFormat;
     private @Nullable String withoutSharedObjects;
@@ -107,12 +109,6 @@ final class TaskWriteHooks implements WriteHooks {
         outerClass = type.isAnonymousClass() && rules.isProgram(type) ? type.getEnclosingClass() : null;
     }
 
-    /** Sets whether this graph may contain larger files, which requires that only one task reads them. */
-    TaskWriteHooks carryingFiles(boolean may) {
-        mayCarryFiles = may;
-        return this;
-    }
-
     /** Sets the classes of the {@linkplain StatefulTools tools} that count as generators, which only one task may advance. */
     TaskWriteHooks advancing(Set<Class<?>> tools) {
         advancedTools = tools;
@@ -133,7 +129,7 @@ final class TaskWriteHooks implements WriteHooks {
             generators.addAll(form.written().generators);
             publishedValues.addAll(form.written().publishedValues);
             stateHolders.addAll(form.written().stateHolders);
-            storedFiles.addAll(form.written().storedFiles);
+            storedFiles.putAll(form.written().storedFiles);
         }
         return this;
     }
@@ -148,9 +144,14 @@ final class TaskWriteHooks implements WriteHooks {
         return hooks;
     }
 
-    /** Returns whether a value that was stored for another task has the fields and constants that this task would get. */
+    /** Returns whether a value that was stored for another task has the fields, constants and files that this task would get. */
     @SuppressWarnings("ReferenceEquality") // Each kind of task has one instance.
     boolean canUse(TaskWriteHooks written, ObjectNumbers objects) {
+        for (Map.Entry<FileContent, FileContent> file : written.storedFiles.entrySet()) {
+            if (!Objects.equals(store(file.getKey()).blob(), file.getValue().blob())) {
+                return false; // a file that has been stored anew may have another name
+            }
+        }
         if (written.usedFields == usedFields) {
             return true;
         }
@@ -225,7 +226,7 @@ final class TaskWriteHooks implements WriteHooks {
     /** Keeps the broadcast values and files that the graph refers to for as long as the graph's own blobs. */
     void retainPublishedValues() {
         publishedValues.forEach(value -> value.retainFor(blobs));
-        storedFiles.forEach(this::store);
+        storedFiles.keySet().forEach(this::store);
     }
 
     /** Returns the broadcast and per-process values that the graph refers to. */
@@ -303,17 +304,15 @@ final class TaskWriteHooks implements WriteHooks {
         boolean fits = !blobs.sharesFiles()
                 && file.kind() != FileContent.FOLDER
                 && file.size() <= FileContent.MAX_BYTES_IN_TASK - smallFileBytes;
-        boolean isSmall = file.size() <= MAX_SMALL_FILE_BYTES;
-        if (fits && (isSmall || mayCarryFiles && file.kind() == FileContent.FILE && blobs.tryCarry(file))) {
+        if (fits && file.size() <= MAX_SMALL_FILE_BYTES) {
             smallFileBytes += file.size();
             try {
-                return isSmall ? file.withBytes() : file.carried();
+                return file.withBytes();
             } catch (IOException e) {
                 throw unsendableFile(e);
             }
         }
-        storedFiles.add(file);
-        return store(file);
+        return storedFiles.computeIfAbsent(file, this::store);
     }
 
     private FileContent store(FileContent file) {

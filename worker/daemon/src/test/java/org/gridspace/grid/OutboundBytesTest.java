@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -43,6 +44,7 @@ import org.gridspace.grid.upload.UploadedClassPathCache;
 import org.gridspace.job.ContentKey;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.OwnerSecret;
+import org.gridspace.job.ResultFolder;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -224,7 +226,8 @@ class OutboundBytesTest {
             this.program = program;
             Path home = folder.toRealPath().resolve("home");
             var uploader = new ClassPathUploader(
-                    new JobInputStore(UUID.randomUUID(), client, timer, null, null),
+                    new JobInputStore(
+                            UUID.randomUUID(), client, timer, null, null, new ResultFolder(null), new AtomicBoolean()),
                     new UploadedClassPathCache(new ClassPathHashCache(folder.resolve("cache"))),
                     new PrivateFolders(List.of(home.resolve("gridspace")), home, home));
             publisher = new ClassPathPublisher(uploader, JobMaster.settingsOf(options, false), false, key);

@@ -92,11 +92,18 @@ public final class TestGrid implements AutoCloseable {
 
     /** Starts worker processes with the given policy file and extra JVM options, and waits until they are ready. */
     public void startWorkers(int count, Path policy, String... jvmOptions) throws IOException {
+        startWorkers(count, policy, "auto", List.of(jvmOptions));
+    }
+
+    /** Like {@link #startWorkers(int, Path, String...)}, at the sandbox level with the given name. */
+    public void startWorkers(int count, Path policy, String level, List<String> jvmOptions) throws IOException {
         List<Process> fresh = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             fresh.add(java(
-                    List.of(jvmOptions),
+                    jvmOptions,
                     WorkerProcess.class,
+                    "--sandbox",
+                    level,
                     "--tracker",
                     tracker.address().toString(),
                     "--policy",

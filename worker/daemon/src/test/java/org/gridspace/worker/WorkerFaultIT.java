@@ -60,6 +60,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Tests that a worker's faults and crashes fail no task, except a task that causes crashes again and again. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -282,6 +283,7 @@ class WorkerFaultIT {
     }
 
     @Test
+    @SetSystemProperty(key = "gridspace.local-results", value = "false") // the cache keeps only uploaded inputs
     void cache_deletedThenUnusable_failsNoTaskAndOutlastsTheWorker() throws Exception {
         Path cache =
                 Os.setMode(Files.createDirectory(Os.setMode(folder, "rwxr-xr-x").resolve("cache")), "rwxr-xr-x");

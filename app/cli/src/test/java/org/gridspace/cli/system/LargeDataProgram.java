@@ -59,6 +59,7 @@ public final class LargeDataProgram {
 
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test reads the output
     public static void main(String[] args) throws Exception {
+        System.setProperty("gridspace.local-results", "false"); // the workers stand for other machines
         Kind kind = Kind.valueOf(args[1]);
         byte[] data = new byte[Integer.parseInt(args[2]) * MIB];
         new SplittableRandom(Long.parseLong(args[3])).nextBytes(data);

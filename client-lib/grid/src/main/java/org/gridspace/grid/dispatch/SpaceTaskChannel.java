@@ -14,6 +14,7 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.job.JobKey;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskLease;
@@ -34,13 +35,16 @@ final class SpaceTaskChannel implements TaskChannel {
     private final Supplier<@Nullable SpaceLink> links;
     private final UUID job;
     private final long jobLeaseMillis;
-    private final LocalTasks localTasks;
+    private final @Nullable JobKey key;
     private final Set<WrittenAttempt> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger renewalsInFlight = new AtomicInteger();
 
-    /** @param links returns the current link to the space, or null during an outage */
-    SpaceTaskChannel(Supplier<@Nullable SpaceLink> links, UUID job, long jobLeaseMillis, LocalTasks localTasks) {
-        this.localTasks = localTasks;
+    /**
+     * @param links returns the current link to the space, or null during an outage
+     * @param key the job's key, or null if its tasks carry no proof
+     */
+    SpaceTaskChannel(Supplier<@Nullable SpaceLink> links, UUID job, long jobLeaseMillis, @Nullable JobKey key) {
+        this.key = key;
         this.links = links;
         this.job = job;
         this.jobLeaseMillis = jobLeaseMillis;
@@ -193,22 +197,20 @@ final class SpaceTaskChannel implements TaskChannel {
                 }
                 sentThrough = link.client();
             }
-            QueuedTaskEntry sent = localTasks.store(entry, to::onDropped);
-            if (!open.contains(this)) { // it was closed before it had a file
-                localTasks.delete(entry);
-            }
+            entry.proof = key == null ? null : key.proof(entry);
             long millis = leaseMillis();
             DualClockTime now = DualClockTime.now();
-            link.write(sent, sent.task == null ? 0 : sent.task.length, millis).whenComplete((granted, failure) -> {
-                if (failure == null) {
-                    written(granted, now, millis);
-                } else if (SpaceLink.isOutage(failure)) {
-                    notWritten(failure);
-                    link.reportOutage(failure);
-                } else {
-                    to.onRejected(failure);
-                }
-            });
+            link.write(entry, entry.task == null ? 0 : entry.task.length, millis)
+                    .whenComplete((granted, failure) -> {
+                        if (failure == null) {
+                            written(granted, now, millis);
+                        } else if (SpaceLink.isOutage(failure)) {
+                            notWritten(failure);
+                            link.reportOutage(failure);
+                        } else {
+                            to.onRejected(failure);
+                        }
+                    });
         }
 
         private synchronized void notWritten(Throwable failure) {
@@ -427,7 +429,6 @@ final class SpaceTaskChannel implements TaskChannel {
         @Override
         public void close() {
             open.remove(this);
-            localTasks.delete(entry);
             enter(State.CLOSED);
             closed.complete(null);
         }

@@ -299,7 +299,10 @@ public final class FailureSaver {
         private void read(String blob, OutputStream to) throws IOException {
             BlobReference stored = BlobReference.parse(blob);
             LocalFile shared = LocalFile.sharedAs(blob);
-            if (stored != null) {
+            JobInputStore.ContentWriter local = writer.inputs().localValues().find(blob);
+            if (local != null) {
+                local.to(to);
+            } else if (stored != null) {
                 try (InputStream in = job.grid()
                         .client()
                         .blobClient()

@@ -3,6 +3,7 @@ package org.gridspace.grid.state;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.CodeJar;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param placement where the workers run
  * @param classPathCache the class path entries that have already been uploaded
  * @param taskMemory limits the memory of unfinished tasks; see {@code JobTasks.newMemoryLimit}
+ * @param areWorkersLocal whether the latest job has met only workers on this machine
  */
 public record GridContext(
         CurrentSpace space,
@@ -37,7 +39,8 @@ public record GridContext(
         @Nullable WorkerAvailabilityMonitor workerMonitor,
         WorkerPlacement placement,
         UploadedClassPathCache classPathCache,
-        Semaphore taskMemory) {
+        Semaphore taskMemory,
+        AtomicBoolean areWorkersLocal) {
 
     /** Returns the client of the current space. */
     public SpaceClient client() {

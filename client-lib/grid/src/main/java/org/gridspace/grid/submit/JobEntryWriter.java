@@ -49,6 +49,7 @@ import org.gridspace.job.JobKey;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultFolder;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.Scheduling;
 import org.gridspace.vocabulary.ChunkHash;
@@ -95,7 +96,8 @@ public final class JobEntryWriter {
     @GuardedBy("sendLock")
     private @Nullable List<InputEntry> storedInputs;
 
-    public JobEntryWriter(JobContext context, UploadedJars uploadedJars, Supplier<JobConnection> connection) {
+    public JobEntryWriter(
+            JobContext context, UploadedJars uploadedJars, Supplier<JobConnection> connection, ResultFolder folder) {
         this.job = context.id();
         this.name = context.name();
         this.options = context.options();
@@ -113,7 +115,9 @@ public final class JobEntryWriter {
                         () -> context.taskCounts().submitted() > 1
                                 && !context.outage().isClosed(),
                         context::print,
-                        Timeout.SPACE_OUTAGE.nanos()));
+                        Timeout.SPACE_OUTAGE.nanos()),
+                folder,
+                session.areWorkersLocal());
         inputs.files().setWorkersTrusted(trusted.receiveSecretFiles());
         this.large = new LargeValueRegistry(inputs::storeCaptured);
         this.factories = captured(null);

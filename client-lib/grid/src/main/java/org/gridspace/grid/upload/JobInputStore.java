@@ -1,6 +1,5 @@
 package org.gridspace.grid.upload;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ProtocolException;
@@ -10,8 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
@@ -20,6 +21,7 @@ import org.gridspace.client.chunk.ChunkRejectedException;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.CountedBlob;
 import org.gridspace.common.Texts;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
@@ -27,23 +29,27 @@ import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.job.InputEntry;
+import org.gridspace.job.ResultFolder;
+import org.gridspace.task.file.FileSpool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uploads a job's input files, class path entries and large captured values to the disks of the space's hosts. Data is
- * uploaded before the tasks that need it, and {@link RetainedBlobs} keeps it there until the job finishes. Thread-safe.
+ * Stores a job's input files, class path entries and large captured values before the tasks that need them: as
+ * {@link LocalValues}, or on the disks of the space's hosts, where {@link RetainedBlobs} keeps them. Thread-safe.
  */
 public final class JobInputStore implements AutoCloseable {
     private final UUID job;
     /** Whether tasks run in this process and therefore need no copy of its files. */
     private final boolean inProcess;
 
+    private final ValueFolder folder;
+    private final LocalValues localValues;
     private final RetainedBlobs blobs;
     private final SentFiles files = new SentFiles(this);
     private final @Nullable FullDiskWait fullDisk;
 
     /**
-     * Creates the store for one job. See {@link RetainedBlobs} for the other parameters.
+     * Creates the store for one job. See {@link RetainedBlobs} and {@link LocalValues} for the other parameters.
      *
      * @param fullDisk null if uploads fail at once when a host's disk is full
      */
@@ -52,11 +58,19 @@ public final class JobInputStore implements AutoCloseable {
             SpaceClient client,
             ScheduledExecutorService timer,
             @Nullable Consumer<Throwable> onOutage,
-            @Nullable FullDiskWait fullDisk) {
+            @Nullable FullDiskWait fullDisk,
+            ResultFolder shared,
+            AtomicBoolean areWorkersLocal) {
         this.fullDisk = fullDisk;
         this.job = job;
         this.inProcess = client.isNear();
-        this.blobs = new RetainedBlobs(job, client, timer, onOutage);
+        this.folder = new ValueFolder(shared, () -> FileSpool.get().newFolder());
+        this.localValues = new LocalValues(this, folder, areWorkersLocal);
+        this.blobs = new RetainedBlobs(job, client, timer, onOutage, folder);
+    }
+
+    public LocalValues localValues() {
+        return localValues;
     }
 
     public SentFiles files() {
@@ -72,7 +86,7 @@ public final class JobInputStore implements AutoCloseable {
     }
 
     /**
-     * Uploads files and folders to the space's hosts and returns the entries through which workers find them.
+     * Stores files and folders until the job ends, and returns the entries through which workers find them.
      * What is left out of a folder is reported as a warning.
      *
      * @param areWorkersTrusted whether only trusted workers run the job's tasks
@@ -93,15 +107,14 @@ public final class JobInputStore implements AutoCloseable {
             ContentWriter content = new InputFile(path);
             if (isFolder) {
                 try {
-                    var folder = new InputFolder(path, privateFolders, areWorkersTrusted);
-                    folder.omissions(name).ifPresent(DifferenceWarnings::report);
-                    content = folder;
+                    var selected = new InputFolder(path, privateFolders, areWorkersTrusted);
+                    selected.omissions(name).ifPresent(DifferenceWarnings::report);
+                    content = selected;
                 } catch (IOException e) {
-                    throw new IllegalArgumentException(
-                            what + " cannot be read: " + e + "; check the path and its permissions", e);
+                    throw unreadable(what, e);
                 }
             }
-            entries.add(entry(name, isFolder, storeRetained(what, content, content)));
+            entries.add(entry(name, isFolder, storeValue(what, content, content)));
         });
         return entries;
     }
@@ -144,12 +157,15 @@ public final class JobInputStore implements AutoCloseable {
         } catch (ProtocolException | ChunkRejectedException e) {
             throw rejected(what, e);
         } catch (FileSystemException e) {
-            throw new IllegalArgumentException(
-                    what + " cannot be read: " + e + "; check the path and its permissions", e);
+            throw unreadable(what, e);
         } catch (IOException e) {
             throw new GridUnavailable(
                     what + " cannot be uploaded to the space: " + e.getMessage() + "; run `gridspace doctor`", e);
         }
+    }
+
+    private static IllegalArgumentException unreadable(String what, IOException e) {
+        return new IllegalArgumentException(what + " cannot be read: " + e + "; check the path and its permissions", e);
     }
 
     @FunctionalInterface
@@ -184,24 +200,39 @@ public final class JobInputStore implements AutoCloseable {
         return store(what, writing, files).reference();
     }
 
-    /** Stores a value that a task has captured. */
-    public CountedBlob storeCaptured(BlobStore.Content content) {
-        if (inProcess) {
-            return storeInTemporaryFile(content);
-        }
-        RetainedBlobs.Blob stored = store("the data captured by the task", content::writeTo, null);
+    /** Stores content as a local value if possible, and otherwise like {@link #storeBlob}. */
+    CountedBlob storeValue(String what, ContentWriter writing, @Nullable ContentWriter files) {
+        CountedBlob local = tryStoreLocally(what, writing);
+        return local != null ? local : storeBlob(what, writing, files);
+    }
+
+    /** Uploads content until it is released. See {@link RetainedBlobs#store} for the parameters. */
+    CountedBlob storeBlob(String what, ContentWriter writing, @Nullable ContentWriter files) {
+        RetainedBlobs.Blob stored = store(what, writing, files);
         return new CountedBlob(stored.reference().toString(), stored.reference().length(), () -> blobs.release(stored));
     }
 
-    private static CountedBlob storeInTemporaryFile(BlobStore.Content content) {
+    /** See {@link LocalValues#tryStore}. */
+    @Nullable
+    CountedBlob tryStoreLocally(String what, ContentWriter content) {
         try {
-            Path file = Files.createTempFile("gridspace-captured-", "");
-            file.toFile().deleteOnExit();
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-                content.writeTo(out);
-            }
+            return localValues.tryStore(what, content);
+        } catch (FileSystemException e) {
+            throw unreadable(what, e);
+        } catch (IOException e) {
+            throw new GridUnavailable(what + " cannot be stored: " + e.getMessage(), e);
+        }
+    }
+
+    /** Stores a value that a task has captured. */
+    public CountedBlob storeCaptured(BlobStore.Content content) {
+        if (!inProcess) {
+            return storeValue("the data captured by the task", content::writeTo, null);
+        }
+        try {
+            Path file = folder.keep(content::writeTo);
             return new CountedBlob(
-                    file.toString(), Files.size(file), () -> file.toFile().delete());
+                    file.toAbsolutePath().toString(), Files.size(file), () -> TreeDeleter.tryDelete(file));
         } catch (IOException e) {
             throw new GridUnavailable(
                     "cannot write the task's captured values to a temporary file: " + e.getMessage()
@@ -210,7 +241,8 @@ public final class JobInputStore implements AutoCloseable {
         }
     }
 
-    private static InputEntry entry(String name, boolean isFolder, BlobReference stored) {
+    private static InputEntry entry(String name, boolean isFolder, CountedBlob value) {
+        BlobReference stored = Objects.requireNonNull(BlobReference.parse(value.name()));
         return new InputEntry(name, isFolder, stored.length(), stored.root().toString());
     }
 
@@ -238,5 +270,6 @@ public final class JobInputStore implements AutoCloseable {
     @Override
     public void close() {
         blobs.close();
+        folder.close();
     }
 }

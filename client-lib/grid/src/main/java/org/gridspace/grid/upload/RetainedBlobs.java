@@ -7,7 +7,6 @@ import java.io.InterruptedIOException;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the blobs of one job on the hosts of its space. It renews them, and uploads them again if the space has lost
  * them. A blob that is stored during an outage is uploaded when the space is back. Thread-safe.
  *
- * <p>A blob is uploaded again from a copy in a {@link BlobSpool}. Files are copied only up to a limit. Beyond it, and if
+ * <p>A blob is uploaded again from a copy in the {@link ValueFolder}. Files are copied only up to a limit. Beyond it, and if
  * tasks hold them, they are read again, and the blob's hash shows whether they have changed.
  */
 public final class RetainedBlobs implements AutoCloseable {
@@ -57,7 +56,7 @@ public final class RetainedBlobs implements AutoCloseable {
     private final UUID job;
     private final ScheduledExecutorService timer;
     private final @Nullable Consumer<Throwable> onOutage;
-    private final BlobSpool spool = new BlobSpool(Path.of(System.getProperty("java.io.tmpdir")));
+    private final ValueFolder copies;
     private final UploadMonitor monitor = new UploadMonitor();
     private final AtomicLong copiedFileBytes = new AtomicLong();
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
@@ -86,7 +85,7 @@ public final class RetainedBlobs implements AutoCloseable {
         private final BlobReference reference;
         private final String what;
         private final @Nullable ContentWriter files;
-        private volatile BlobSpool.@Nullable Copy copy;
+        private volatile ValueFolder.@Nullable Copy copy;
         private int users;
 
         /** The number of uploads to the current hosts, each of which must be undone separately. */
@@ -115,7 +114,12 @@ public final class RetainedBlobs implements AutoCloseable {
      *     the space cannot restart, in which case no copies are made and uploads fail during an outage
      */
     RetainedBlobs(
-            UUID job, SpaceClient client, ScheduledExecutorService timer, @Nullable Consumer<Throwable> onOutage) {
+            UUID job,
+            SpaceClient client,
+            ScheduledExecutorService timer,
+            @Nullable Consumer<Throwable> onOutage,
+            ValueFolder copies) {
+        this.copies = copies;
         this.job = job;
         this.timer = timer;
         this.onOutage = onOutage;
@@ -147,7 +151,7 @@ public final class RetainedBlobs implements AutoCloseable {
      * @param files produces the same content from files for as long as these do not change; null if it has no files
      */
     Blob store(String what, ContentWriter content, @Nullable ContentWriter files) throws IOException {
-        BlobSpool.Copy copy = onOutage == null || content.isOfTasks() ? null : copy(content, files != null);
+        ValueFolder.Copy copy = onOutage == null || content.isOfTasks() ? null : copy(content, files != null);
         Blob blob = null;
         try {
             ContentWriter source = copy == null ? content : copy;
@@ -188,12 +192,12 @@ public final class RetainedBlobs implements AutoCloseable {
         throw new IOException("the job has ended");
     }
 
-    private BlobSpool.@Nullable Copy copy(ContentWriter content, boolean isOfFiles) throws IOException {
+    private ValueFolder.@Nullable Copy copy(ContentWriter content, boolean isOfFiles) throws IOException {
         if (!isOfFiles) {
-            return spool.copyToDiskOrMemory(content);
+            return copies.copyToDiskOrMemory(content);
         }
-        BlobSpool.Copy copy =
-                spool.copy(content, Math.min(MAX_FILE_BYTES, MAX_BYTES_OF_ALL_FILES - copiedFileBytes.get()));
+        ValueFolder.Copy copy =
+                copies.copy(content, Math.min(MAX_FILE_BYTES, MAX_BYTES_OF_ALL_FILES - copiedFileBytes.get()));
         copiedFileBytes.addAndGet(copy == null ? 0 : copy.length());
         return copy;
     }
@@ -247,10 +251,14 @@ public final class RetainedBlobs implements AutoCloseable {
      * copied from the hosts. Returns false if that fails.
      */
     boolean tryAdopt(BlobReference reference, Hosts from, String what) {
-        BlobSpool.Copy copy = null;
+        ValueFolder.Copy copy = null;
         if (onOutage != null) {
-            try (BlobInputStream in = from.blobClient().read(reference)) {
-                copy = spool.copyToDiskOrMemory(in::transferTo);
+            try {
+                copy = copies.copyToDiskOrMemory(out -> {
+                    try (BlobInputStream in = from.blobClient().read(reference)) {
+                        in.transferTo(out);
+                    }
+                });
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.DEBUG, "Cannot copy data of an earlier job; it is uploaded again", e);
                 return false;
@@ -261,7 +269,7 @@ public final class RetainedBlobs implements AutoCloseable {
     }
 
     /** @param at the hosts that have the blob, or null if it has not been uploaded */
-    private Blob retain(Blob fresh, BlobSpool.@Nullable Copy copy, @Nullable Hosts at, int uploads) {
+    private Blob retain(Blob fresh, ValueFolder.@Nullable Copy copy, @Nullable Hosts at, int uploads) {
         Blob blob;
         boolean isMissing;
         synchronized (this) {
@@ -281,7 +289,7 @@ public final class RetainedBlobs implements AutoCloseable {
         return blob;
     }
 
-    private synchronized void keep(Blob blob, BlobSpool.@Nullable Copy copy) {
+    private synchronized void keep(Blob blob, ValueFolder.@Nullable Copy copy) {
         if (blob.copy == null) {
             blob.copy = copy;
         } else if (copy != null) {
@@ -300,9 +308,14 @@ public final class RetainedBlobs implements AutoCloseable {
         }
     }
 
+    /** Returns whether the hosts have a blob, as far as is known. */
+    synchronized boolean isStored(Blob blob) {
+        return !blob.isMissing && !isSuspended;
+    }
+
     /** Ends one use of a blob. The last one deletes it from the hosts. Does not block. */
     synchronized void release(Blob blob) {
-        BlobSpool.Copy copy = blob.copy;
+        ValueFolder.Copy copy = blob.copy;
         if (--blob.users == 0) {
             blobs.remove(blob.reference, blob);
             if (copy != null) {
@@ -372,7 +385,7 @@ public final class RetainedBlobs implements AutoCloseable {
                 continue;
             }
             try {
-                BlobSpool.Copy copy = copy(files, true);
+                ValueFolder.Copy copy = copy(files, true);
                 if (copy != null && write(copy, BlobClient.referenceOnly()).equals(blob.reference)) {
                     keep(blob, copy);
                 } else if (copy != null) {
@@ -478,6 +491,5 @@ public final class RetainedBlobs implements AutoCloseable {
         notifyAll();
         timers.forEach(each -> each.cancel(false));
         blobs.clear();
-        spool.close();
     }
 }

@@ -51,7 +51,7 @@ public final class FileContent implements Serializable {
     private final byte @Nullable [] bytes;
     private final @Nullable String blob;
 
-    /** Identifies the program's file of a blob or of {@linkplain #carried carried} bytes; otherwise null. */
+    /** Identifies the program's file of a blob; otherwise null. */
     private final @Nullable UUID sentFrom;
 
     /** The {@linkplain FileModes#ofPrivate modes of private files}; null if there are none, or if they are not known. */
@@ -95,38 +95,11 @@ public final class FileContent implements Serializable {
         }
     }
 
-    /**
-     * Returns a form that has its bytes, but like a blob needs no temporary space and adds nothing to a result.
-     */
-    public FileContent carried() throws IOException {
-        return new FileContent(
-                id,
-                kind,
-                size,
-                withBytes().bytes,
-                null,
-                Objects.requireNonNull(local()).id(),
-                modes);
-    }
-
-    private boolean isCarried() {
-        return bytes != null && sentFrom != null;
-    }
-
-    /** Returns the form in which a task returns this content to the program, which has the bytes of a carried file. */
-    public FileContent asReturned() {
-        return isCarried() ? withoutBytes(null) : this;
-    }
-
-    private FileContent withoutBytes(@Nullable String blobName) {
-        return new FileContent(id, kind, size, null, blobName, sentFrom, modes);
-    }
-
     /** Returns this content as a blob of the calling task, or null if the caller has no worker. */
     private @Nullable FileContent asBlob() throws IOException {
         TaskFiles.Owner task = TaskFiles.owner();
         String name = task == null || bytes == null ? null : task.files().blobOf(bytes);
-        return name == null ? null : withoutBytes(name);
+        return name == null ? null : new FileContent(id, kind, size, null, name, sentFrom, modes);
     }
 
     /** Returns the form in which this content of the program is sent as a blob. */
@@ -163,12 +136,10 @@ public final class FileContent implements Serializable {
 
     private Object readResolve() {
         List<FileContent> arrived = ARRIVED.get();
-        if (arrived == null) {
-            return this;
+        if (arrived != null) {
+            arrived.add(this);
         }
-        FileContent content = asReturned(); // whatever a worker has sent, the program has these bytes already
-        arrived.add(content);
-        return content;
+        return this;
     }
 
     /** Records where this machine has the content. */

@@ -96,7 +96,8 @@ public final class FileSpool {
         return folder.toFile().getUsableSpace();
     }
 
-    Path newFolder() throws IOException {
+    /** Creates a folder, which the caller must delete. */
+    public Path newFolder() throws IOException {
         return Files.createDirectory(newPath());
     }
 

@@ -60,6 +60,8 @@ public final class SpaceUsage {
             "org.gridspace.job.ControlEntry",
             "org.gridspace.job.JobKeyRequestEntry",
             "org.gridspace.job.JobKeyEntry",
+            "org.gridspace.job.ValueRequestEntry",
+            "org.gridspace.job.ValueReplyEntry",
             "org.gridspace.job.WorkerOfferEntry");
 
     private static final String SCHEDULE = "org.gridspace.bookkeeping.ScheduledTime";

@@ -19,6 +19,8 @@ import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.job.TimingEntry;
+import org.gridspace.job.ValueReplyEntry;
+import org.gridspace.job.ValueRequestEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.task.JobBound;
@@ -46,9 +48,14 @@ enum EntryKind {
     PROGRESS(TaskProgress.class),
     SHARED_VALUE(SharedEntry.class),
     /** Entries that a worker reads in order to run a task that it holds. */
-    TASK_INPUT(CodeEntry.class, ControlEntry.class),
+    TASK_INPUT(CodeEntry.class, ControlEntry.class, ValueReplyEntry.class),
     /** Entries that a worker sends to a job's master without holding a task. */
-    WORKER_MESSAGE(OfferEntry.class, WorkerOfferEntry.class, JobKeyRequestEntry.class, WorkerReportEntry.class),
+    WORKER_MESSAGE(
+            OfferEntry.class,
+            WorkerOfferEntry.class,
+            JobKeyRequestEntry.class,
+            WorkerReportEntry.class,
+            ValueRequestEntry.class),
     KEY(JobKeyEntry.class),
     STATUS(StatusEntry.class),
     DETAILS(JobDetailsEntry.class),

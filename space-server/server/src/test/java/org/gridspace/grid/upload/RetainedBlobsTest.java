@@ -19,6 +19,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.chunk.BlobOutputStream;
 import org.gridspace.client.chunk.BlobReference;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.job.ResultFolder;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -56,7 +57,7 @@ class RetainedBlobsTest {
             Files.copy(file, out);
             stored = out.finish();
         }
-        blobs = new RetainedBlobs(UUID.randomUUID(), first, timer, failure -> {});
+        blobs = new RetainedBlobs(UUID.randomUUID(), first, timer, failure -> {}, copiesIn(folder));
     }
 
     @AfterEach
@@ -69,14 +70,12 @@ class RetainedBlobsTest {
     }
 
     private RetainedBlobs withoutTemporaryDirectory() throws IOException {
-        SpaceClient client = startSpace();
-        String original =
-                System.setProperty("java.io.tmpdir", folder.resolve("missing").toString());
-        try {
-            return new RetainedBlobs(UUID.randomUUID(), client, timer, failure -> {});
-        } finally {
-            System.setProperty("java.io.tmpdir", original);
-        }
+        return new RetainedBlobs(
+                UUID.randomUUID(), startSpace(), timer, failure -> {}, copiesIn(folder.resolve("missing")));
+    }
+
+    private static ValueFolder copiesIn(Path parent) {
+        return new ValueFolder(new ResultFolder(null), () -> Files.createTempDirectory(parent, "copies"));
     }
 
     @Test

@@ -99,6 +99,8 @@ class LenderRightsTest extends JobScenario {
             ThanksEntry         |                    |                    |
             Tile                |                    |                    | read take batch write
             TimingEntry         |                    |                    |
+            ValueReplyEntry     |                    | read               |
+            ValueRequestEntry   | write              | write commit       |
             WorkerOfferEntry    | write              | write commit       |
             WorkerReportEntry   |                    | write commit       |
             """;
@@ -123,6 +125,7 @@ class LenderRightsTest extends JobScenario {
             TaskResultEntry    | share | share | 300
             Tile               | share | share | 300
             TimingEntry        | %d    | 512   | %d
+            ValueRequestEntry  | 8192  | 8000  | 30
             WorkerOfferEntry   | 8192  | 8000  | 30
             WorkerReportEntry  | 8192  | 8000  | 30
             """.formatted(

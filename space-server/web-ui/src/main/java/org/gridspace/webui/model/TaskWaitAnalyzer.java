@@ -20,6 +20,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.ThanksEntry;
+import org.gridspace.job.ValueRequestEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
@@ -101,6 +102,9 @@ final class TaskWaitAnalyzer {
                     WaitDiagnosis.OK,
                     "The master has given its job's key to every trusted worker that has asked for it.",
                     ""));
+        } else if (waits && className.equals(ValueRequestEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    WaitDiagnosis.OK, "The master has uploaded every value that a worker has asked for.", ""));
         } else if (waits && className.equals(WorkerReportEntry.class.getName())) {
             return CompletableFuture.completedFuture(explainer.because(
                     WaitDiagnosis.OK, "The master has read every report of a worker's fault or crash.", ""));

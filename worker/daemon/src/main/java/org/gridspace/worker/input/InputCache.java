@@ -1,6 +1,8 @@
 package org.gridspace.worker.input;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -14,6 +16,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.gridspace.disk.AtomicFiles;
+import org.gridspace.job.LocalValue;
 import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.task.file.FolderArchiver.FileQuota;
 import org.gridspace.worker.input.InputStore.Claim;
@@ -85,6 +89,21 @@ public final class InputCache {
             @Override
             public boolean mayOutlastWorker() {
                 return true;
+            }
+        };
+    }
+
+    /** Returns a source that links or unpacks the file of a master on this machine. A task that could change it gets a copy. */
+    InputSource from(Path original) {
+        return (wanted, file, quota) -> {
+            if (wanted.isFolder()) {
+                try (InputStream in = new BufferedInputStream(Files.newInputStream(original))) {
+                    FolderArchiver.read(in, file, wanted.content().length(), quota);
+                }
+            } else if (disk.isReadOnlyForTasks()) {
+                AtomicFiles.linkOrCopy(original, file);
+            } else {
+                Files.copy(original, file);
             }
         };
     }
@@ -240,7 +259,7 @@ public final class InputCache {
         Path file = store.placeOf(input).resolve(key.name());
         store.store(input);
         LOG.log(
-                key.isProgram() ? Level.DEBUG : Level.INFO,
+                key.isProgram() || LocalValue.named(key.content()) != null ? Level.DEBUG : Level.INFO,
                 "Fetched input " + key.name() + " of " + key.content().length() + " bytes in "
                         + ((System.nanoTime() - startNanos) / 1_000_000) + " ms");
         input.ready.complete(file);

@@ -26,6 +26,11 @@ interface InputDisk {
     /** Returns the index of the inputs that outlast the worker. */
     InputIndex index();
 
+    /** Returns whether the operating system keeps tasks from changing the files, whatever their modes. */
+    default boolean isReadOnlyForTasks() {
+        return false;
+    }
+
     /** Returns whether the disk has the given number of free bytes, and really accepts a new file. */
     default boolean canStore(long bytes) {
         try {
@@ -76,6 +81,11 @@ interface InputDisk {
         public Path folder() throws IOException {
             sandbox.restoreFiles();
             return sandbox.inputs();
+        }
+
+        @Override
+        public boolean isReadOnlyForTasks() {
+            return sandbox.level().isolated();
         }
 
         @Override

@@ -40,6 +40,7 @@ public final class InputDownloads implements AutoCloseable {
     private final @Nullable ChunkExchange peers;
     private final Executor threads;
     private final ValueSweeper values;
+    private final ValueRequests requests;
     private final Map<BlobReference, Set<InputKey>> swept = new ConcurrentHashMap<>();
     /** The bytes that have come from the hosts without passing through {@link #peers}. */
     private final LongAdder directBytes = new LongAdder();
@@ -61,6 +62,11 @@ public final class InputDownloads implements AutoCloseable {
         this.peers = peers;
         this.threads = threads;
         this.values = new ValueSweeper(this::deleteValue, threads);
+        this.requests = new ValueRequests(threads);
+    }
+
+    ValueRequests requests() {
+        return requests;
     }
 
     public ValueSweeper values() {
@@ -68,14 +74,14 @@ public final class InputDownloads implements AutoCloseable {
     }
 
     /** Has a value or a file deleted when its master has deleted the blob, or its job has ended. */
-    void deleteWithBlob(InputKey key, UUID job, SpaceClient client) {
+    void deleteWithBlob(InputKey key, UUID job, ValueSweeper.Hosts hosts) {
         swept.merge(
                 key.content(),
                 Set.of(key),
                 (some, more) -> some.contains(key)
                         ? some
                         : Stream.concat(some.stream(), more.stream()).collect(Collectors.toSet()));
-        values.add(job, key.content(), ValueSweeper.hostsOf(client));
+        values.add(job, key.content(), hosts);
     }
 
     private boolean deleteValue(BlobReference blob) {

@@ -4,8 +4,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gridspace.job.InputEntry;
+import org.gridspace.job.JobKey;
 import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
+import org.jspecify.annotations.Nullable;
 
 /** Gives one running task access to the inputs of its job. Thread-safe. */
 public interface InputProvider {
@@ -23,6 +25,11 @@ public interface InputProvider {
 
     /** Sets the listener for the faults that keep this worker from providing an input, and returns this object. */
     default InputProvider reportingTo(Consumer<WorkerFault> listener) {
+        return this;
+    }
+
+    /** Sets the job's key if the task is trusted, which lets it use the files of a master on this machine. Returns this object. */
+    default InputProvider withKey(@Nullable JobKey key) {
         return this;
     }
 

@@ -106,7 +106,7 @@ public final class LeasedTask {
         return java;
     }
 
-    /** Records the task's job, reads its {@link TaskFile} if any, and checks whether it is authentic. {@code key} is null in an untrusted worker. */
+    /** Records the task's job, and checks whether it is authentic. {@code key} is null in an untrusted worker. */
     public void belongsTo(JobDescriptor of, @Nullable JobKey key) {
         origin.set(entry, of, key);
     }

@@ -57,13 +57,10 @@ public final class TaskCommitter {
     private void finish(LeasedTask task, @Nullable TaskResultEntry result, Supplier<CompletableFuture<Void>> commit) {
         SpaceClient client = task.feed().client();
         inFlight.acquireUninterruptibly();
-        boolean isUnread = task.entry().task == null; // its master sends it again, so it counts as given back
-        Optional<Kind> kind = result == null || isUnread ? Optional.empty() : Kind.of(result.kind);
+        Optional<Kind> kind = result == null ? Optional.empty() : Kind.of(result.kind);
         long startNanos = System.nanoTime();
         CompletableFuture<Void> committed = commit.get();
-        if (!isUnread) {
-            task.timer().onCommit(result, committed);
-        }
+        task.timer().onCommit(result, committed);
         task.feed().countCommits(1);
         committed.whenComplete((done, failure) -> {
             task.feed().countCommits(-1);

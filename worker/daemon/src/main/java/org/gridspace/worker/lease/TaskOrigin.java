@@ -21,7 +21,7 @@ final class TaskOrigin {
 
     void set(QueuedTaskEntry entry, JobDescriptor of, @Nullable JobKey key) {
         job = of;
-        boolean isAuthentic = key != null && (entry.task == null ? TaskFile.complete(entry, key) : key.verifies(entry));
+        boolean isAuthentic = key != null && key.verifies(entry);
         trust = isAuthentic ? new TaskTrust(key, of.isOwn()) : TaskTrust.NONE;
     }
 

@@ -9,6 +9,8 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
@@ -58,7 +60,6 @@ final class ProgramStateRestorer {
     private final MutationDetector mutations;
     private final AttachedStateApplier attached;
     private GeneratorCopies generators = new GeneratorCopies(); // those of the running task
-    private boolean isSubtask;
     private byte[] lastConstant = {};
     private FieldSetter[] constants = {};
 
@@ -86,7 +87,10 @@ final class ProgramStateRestorer {
         copies.beginTask();
         loader.processValues().beginTask();
         generators = new GeneratorCopies();
-        mutations.beginTask(parts.isBodyInBlob() ? Integer.MAX_VALUE : parts.body().length);
+        Path file = parts.isBodyInBlob()
+                ? JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8))
+                : null;
+        mutations.beginTask(file == null ? parts.body().length : Files.size(file));
         process.apply(parts.environment(), loader);
         if (!Arrays.equals(parts.constant(), lastConstant)) {
             constants = parts.constant().length == 0
@@ -95,7 +99,7 @@ final class ProgramStateRestorer {
             lastConstant = parts.constant();
         }
         set(constants);
-        Object[] body = body(parts);
+        Object[] body = body(parts, file);
         generators.reseed(body, number);
         Object[] others = (Object[]) body[0];
         FieldSetter[] changing = setters(others);
@@ -106,7 +110,7 @@ final class ProgramStateRestorer {
         }
         attached.apply(others);
         Object opened = body[1];
-        isSubtask = opened instanceof byte[];
+        boolean isSubtask = opened instanceof byte[];
         if (opened instanceof byte[] serialized) {
             opened = loader.guard().readTrusted(serialized);
         }
@@ -121,11 +125,6 @@ final class ProgramStateRestorer {
         }
         mutations.start();
         return new OpenedTask(opened, parts, others, variables, body.length > 3 ? (Object[]) body[3] : NONE);
-    }
-
-    /** Returns whether another task has submitted the task that was opened last. */
-    boolean isSubtask() {
-        return isSubtask;
     }
 
     /** A deserialized task, with the state needed to pack subtasks for the same program. */
@@ -250,10 +249,9 @@ final class ProgramStateRestorer {
         return null;
     }
 
-    private Object[] body(TaskEnvelope parts) throws IOException, ClassNotFoundException {
-        if (parts.isBodyInBlob()) {
-            try (InputStream in =
-                    LargeValueFiles.open(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))) {
+    private Object[] body(TaskEnvelope parts, @Nullable Path file) throws IOException, ClassNotFoundException {
+        if (file != null) {
+            try (InputStream in = LargeValueFiles.open(file)) {
                 return (Object[]) read(in);
             }
         }

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.ObjectGraph;
@@ -44,8 +44,8 @@ final class TaskDataGuard implements WriteHooks {
     private final Predicate<Class<?>> program = TaskCodeClasses.program(packages);
     private volatile StaticFieldIndex staticFields;
 
-    /** Replaces the files in the outcome that a thread is writing. */
-    private final ThreadLocal<@Nullable UnaryOperator<FileContent>> files = new ThreadLocal<>();
+    /** Observes the files in the outcome that a thread is writing. */
+    private final ThreadLocal<@Nullable Consumer<FileContent>> files = new ThreadLocal<>();
 
     private TaskDataGuard(JobJar jar, JobClassLoader loader, byte @Nullable [] keys, TaskCodeClasses code) {
         this.loader = loader;
@@ -105,9 +105,9 @@ final class TaskDataGuard implements WriteHooks {
         return allowed.skippedHooks();
     }
 
-    /** Writes the value or the exception of a task, with the forms that a function returns for its files. */
-    void writeOutcome(@Nullable Object outcome, OutputStream to, UnaryOperator<FileContent> forms) throws IOException {
-        files.set(forms);
+    /** Writes the value or the exception of a task, and reports each of its files. */
+    void writeOutcome(@Nullable Object outcome, OutputStream to, Consumer<FileContent> onFile) throws IOException {
+        files.set(onFile);
         try {
             ObjectGraph.write(outcome, to, this);
         } finally {
@@ -120,8 +120,10 @@ final class TaskDataGuard implements WriteHooks {
     public Object replace(Object object) {
         loader.advisor().onReturned(object);
         if (object instanceof FileContent file) {
-            UnaryOperator<FileContent> forms = files.get();
-            return forms == null ? file : forms.apply(file);
+            Consumer<FileContent> onFile = files.get();
+            if (onFile != null) {
+                onFile.accept(file);
+            }
         }
         return object instanceof ReportingProperties properties ? properties.plainCopy() : object;
     }

@@ -3,7 +3,7 @@ package org.gridspace.sandbox.runtime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
@@ -152,25 +152,19 @@ final class TaskInvocation {
         var bytes = new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
         int most = Math.min(result.limit(), SandboxProcessSettings.MAX_THROWABLE_WITH_FILES);
         write(thrown, bytes, loader, file -> {
-            FileContent form = formOf(file);
-            bytes.raiseLimitTo((int) Math.min(most, bytes.limit() + (form.hasBytes() ? form.size() : 0)));
-            return form;
+            bytes.raiseLimitTo((int) Math.min(most, bytes.limit() + (file.hasBytes() ? file.size() : 0)));
         });
         return bytes.toByteArray();
     }
 
-    private FileContent formOf(FileContent file) {
-        return program.isSubtask() ? file : file.asReturned();
-    }
-
     private void write(@Nullable Object value, OutputStream to) throws IOException {
-        write(value, to, loader, this::formOf);
+        write(value, to, loader, file -> {});
     }
 
     /** Serializes an object as a graph with a result header, for a master that has the same classes. */
-    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, UnaryOperator<FileContent> files)
+    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, Consumer<FileContent> onFile)
             throws IOException {
         to.write(ResultHeader.blank());
-        loader.resultHooks().writeOutcome(value, to, files);
+        loader.resultHooks().writeOutcome(value, to, onFile);
     }
 }

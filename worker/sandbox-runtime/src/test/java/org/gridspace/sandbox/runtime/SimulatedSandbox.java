@@ -12,7 +12,6 @@ import java.util.concurrent.Callable;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.PackedTask;
 import org.gridspace.task.Subtasks;
-import org.gridspace.task.file.FileContent;
 import org.gridspace.travel.TaskDataKey;
 
 /** Runs tasks in this process with the class loaders of a sandbox process, so that they have their own static fields. */
@@ -55,7 +54,7 @@ final class SimulatedSandbox {
     /** Serializes a value or an exception as the outcome of a task. */
     byte[] serialize(Object outcome) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        TaskInvocation.write(outcome, bytes, loader, FileContent::asReturned);
+        TaskInvocation.write(outcome, bytes, loader, file -> {});
         return bytes.toByteArray();
     }
 

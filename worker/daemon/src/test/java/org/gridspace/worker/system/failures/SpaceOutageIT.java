@@ -49,6 +49,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
 /**
@@ -165,13 +167,22 @@ class SpaceOutageIT {
         }
     }
 
-    @Test
-    void restart_unfinishedTasksAndThoseOfTheOutage_runWithAllTheirData(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restart_unfinishedTasksAndThoseOfTheOutage_runWithAllTheirData(boolean areValuesLocal, @TempDir Path folder)
+            throws Exception {
         Path input = Files.writeString(folder.resolve("input"), "input");
         JobOptions withInput = JobOptions.builder().input("text", input).build();
         byte[] before = OutageTasks.random(8 << 20, 1);
         byte[] during = OutageTasks.random(8 << 20, 2);
         try (Grid grid = connect()) {
+            if (areValuesLocal) {
+                worker.pause(false);
+                try (GridExecutor first = grid.executor("first")) {
+                    get(first.submit(OutageTasks.count()));
+                }
+                worker.pause(true);
+            }
             var printed = new ByteArrayOutputStream();
             GridExecutor pool = printingTo(printed, () -> grid.executor("data", withInput));
             GridExecutor idle = grid.executor("idle");

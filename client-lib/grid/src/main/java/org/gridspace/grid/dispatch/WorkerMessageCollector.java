@@ -1,24 +1,23 @@
 package org.gridspace.grid.dispatch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import net.jini.core.entry.Entry;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.WorkerReportEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the reports of a job's workers from the space, one at a time. Thread-safe. */
-final class WorkerReportCollector {
+/** Takes the messages of one type that a job's workers send to its master from the space, one at a time. Thread-safe. */
+final class WorkerMessageCollector<T extends Entry> {
     private final Supplier<@Nullable SpaceLink> links;
-    private final UUID job;
-    private final Consumer<WorkerReportEntry> handler;
+    private final T template;
+    private final Consumer<T> handler;
     private final Executor threads;
 
     @GuardedBy("this")
-    private @Nullable PendingMatch<WorkerReportEntry> take;
+    private @Nullable PendingMatch<T> take;
 
     @GuardedBy("this")
     private @Nullable SpaceClient takingFrom;
@@ -27,10 +26,9 @@ final class WorkerReportCollector {
     private boolean isClosed;
 
     /** @param threads an executor for blocking work, which calls the handler */
-    WorkerReportCollector(
-            Supplier<@Nullable SpaceLink> links, UUID job, Consumer<WorkerReportEntry> handler, Executor threads) {
+    WorkerMessageCollector(Supplier<@Nullable SpaceLink> links, T template, Consumer<T> handler, Executor threads) {
         this.links = links;
-        this.job = job;
+        this.template = template;
         this.handler = handler;
         this.threads = threads;
     }
@@ -41,7 +39,7 @@ final class WorkerReportCollector {
         if (isClosed || link == null || take != null && takingFrom == link.client()) {
             return;
         }
-        PendingMatch<WorkerReportEntry> next = link.client().take(WorkerReportEntry.template(job), Long.MAX_VALUE);
+        PendingMatch<T> next = link.client().take(template, Long.MAX_VALUE);
         take = next; // a take in a space that has been replaced ends with its session
         takingFrom = link.client();
         next.future()
@@ -49,7 +47,7 @@ final class WorkerReportCollector {
                 .whenComplete((done, failure) -> onEnded(next, failure == null));
     }
 
-    private synchronized void onEnded(PendingMatch<WorkerReportEntry> ended, boolean hasSucceeded) {
+    private synchronized void onEnded(PendingMatch<T> ended, boolean hasSucceeded) {
         if (!ended.equals(take)) {
             return;
         }
