@@ -1,6 +1,7 @@
 package org.gridspace.server.chunk;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -233,7 +234,9 @@ public final class ChunkStore {
         Path fresh = folder.resolve(unfinished.incrementAndGet() + UNFINISHED);
         Files.createDirectories(file.getParent());
         try {
-            Files.write(fresh, chunk);
+            try (OutputStream out = Files.newOutputStream(fresh)) {
+                out.write(chunk); // Files.write would make a system call for each 8 KiB
+            }
             long checksum = checksum(chunk);
             all.compute(name, (key, kept) -> {
                 move(fresh, file);
