@@ -3,7 +3,9 @@ package org.gridspace.job;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record LocalResult(String folder, String file, long length) {
     private static final System.Logger LOG = System.getLogger(LocalResult.class.getName());
+
+    /** The size up to which a sandbox process's buffer keeps its content, and so its pages, for the next result. */
+    private static final long MAX_KEPT_BYTES = 32 << 20;
 
     /** Always longer than a reference to a blob, which an entry of the same kind may contain instead. */
     private static final Pattern FORMAT = Pattern.compile("([0-9a-f]{32})/([0-9a-f-]{36})/(\\d{1,10})");
@@ -49,10 +54,16 @@ public record LocalResult(String folder, String file, long length) {
         return ResultFolder.root().resolve(folder).resolve(file);
     }
 
-    /** Deletes the file if it exists. */
+    /** Deletes the file if it exists. A large one is emptied first, because a sandbox process may have another link. */
     public void delete() {
         try {
-            Files.deleteIfExists(path());
+            try {
+                if (path().toFile().length() > MAX_KEPT_BYTES) {
+                    Files.write(path(), new byte[0], StandardOpenOption.TRUNCATE_EXISTING, LinkOption.NOFOLLOW_LINKS);
+                }
+            } finally {
+                Files.deleteIfExists(path());
+            }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot delete a result file; it stays until its job ends", e);
         }

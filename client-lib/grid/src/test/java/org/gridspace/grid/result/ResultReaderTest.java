@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.URL;
+import java.nio.file.Files;
 import java.text.DecimalFormat;
 import java.text.SimpleDateFormat;
 import java.time.Instant;
@@ -508,6 +509,30 @@ class ResultReaderTest {
         result.value = HexFormat.of().parseHex(honest.replace("01" + element, "f7ffffff07" + element)); // a varint
 
         assertThat(causeAfter(result)).isInstanceOf(TaskFailed.class).hasMessageContaining("an array of 2147483639");
+    }
+
+    static final class DeletesItsFile implements Serializable {
+        private static final long serialVersionUID = 1L;
+        private static final LocalResult NAME = new LocalResult("b".repeat(32), UUID.randomUUID().toString(), 0);
+
+        private void readObject(ObjectInputStream in) {
+            NAME.delete();
+        }
+    }
+
+    @Test
+    void complete_fileDeletedWhileItIsRead_failsBecauseItsBufferMayBeReused() throws Exception {
+        LocalResult name = DeletesItsFile.NAME;
+        byte[] value = TaskOutcomeSerializer.of(new DeletesItsFile());
+        Files.createDirectories(name.path().getParent());
+        Files.write(name.path(), value);
+        var result = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.STORED);
+        result.value = new LocalResult(name.folder(), name.file(), value.length).toByteArray();
+
+        reader.complete(future, result, true);
+
+        Files.delete(name.path().getParent());
+        assertThatThrownBy(future::get).hasMessageContaining("deleted while it was being read");
     }
 
     @Test

@@ -46,6 +46,7 @@ final class ResourceUsageMonitor {
     private final Watchdog watchdog;
     private final ExitState exitState;
     private final @Nullable StartedPrograms programs;
+    private final ResultBufferFiles buffers;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private long nextLookNanos = System.nanoTime() + PAUSE_NANOS; // confined to the watchdog thread
     private @Nullable ProcessHandle java; // confined to the measuring thread, as are all below
@@ -76,7 +77,9 @@ final class ResourceUsageMonitor {
             SandboxProcessContext context,
             Layout layout,
             ExitState exitState,
-            @Nullable StartedPrograms programs) {
+            @Nullable StartedPrograms programs,
+ ResultBufferFiles buffers) {
+        this.buffers = buffers;
         this.outermost = outermost;
         this.programs = programs;
         this.java = programs == null ? null : programs.java();
@@ -109,6 +112,7 @@ final class ResourceUsageMonitor {
             checkMemory();
             checkPrograms();
             checkScratchIfDue();
+            checkBuffers();
             failures = 0;
         } catch (IOException | RuntimeException e) { // a process must not run on without being measured
             boolean isExiting = new ProcessMemory(folderOf(java == null ? outermost : java)).isExiting();
@@ -150,6 +154,14 @@ final class ResourceUsageMonitor {
                     "its programs used " + (bytes >> 20) + " MiB of memory; the policy allows "
                             + Resource.PROGRAM_MEMORY.format(profile.programMemory())
                             + ", and the job option programMemory asks for more"));
+        }
+    }
+
+    private void checkBuffers() {
+        long limit = profile.limit(Resource.RESULT);
+        if (buffers.longest() > limit) {
+            exitState.kill(ExitReason.measured(
+                    Resource.RESULT, "it wrote more than " + Resource.RESULT.format(limit) + " into a file for results"));
         }
     }
 

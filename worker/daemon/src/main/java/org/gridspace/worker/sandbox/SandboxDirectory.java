@@ -194,6 +194,11 @@ final class SandboxDirectory implements AutoCloseable {
         return path.resolve(SCRATCH_PREFIX + process + "-disk");
     }
 
+    /** Returns one of the files into which a process writes large results. */
+    Path resultBuffer(long process, int number) {
+        return path.resolve(SCRATCH_PREFIX + process + "-result-" + number);
+    }
+
     /** Creates the remembered files again if any is missing or has another size. */
     synchronized void restore() throws IOException {
         if (imageRestorer == null) {
@@ -313,11 +318,11 @@ final class SandboxDirectory implements AutoCloseable {
         }
     }
 
-    /** An interrupted deletion may have left only the directories of tasks. */
+    /** An interrupted deletion may have left only the files and directories of tasks. */
     private static boolean isRecognized(Path entry) {
         return OwnFolders.isOwn(entry.resolve(LOCK))
                 || OwnFolders.isOwn(entry.resolve(INPUTS))
-                || OwnFolders.holdsOnly(entry, SCRATCH_PREFIX + "\\d+(-disk)?/");
+                || OwnFolders.holdsOnly(entry, SCRATCH_PREFIX + "\\d+((-disk)?/|-result-\\d)");
     }
 
     private static boolean isUsed(Path entry, Matcher name) {

@@ -66,7 +66,7 @@ final class SandboxProber {
                 }
             }
             byte[] jar = jarOfProbes();
-            sandboxProcess.load(Sha256.hexOf(jar), jar);
+            sandboxProcess.loadProbe(Sha256.hexOf(jar), jar);
             if (level == SandboxLevel.PROCESS) {
                 return plan.expectedLimits().isEmpty()
                         ? Optional.empty()

@@ -41,6 +41,7 @@ public final class SandboxProcess implements TaskRunner {
     private long aheadSinceNanos; // the start of the task that runAhead has left running
     private long reportedNanos;
     private final ResultParts parts;
+    private final ResultBufferFiles buffers;
     private Duration loaded = Duration.ZERO; // load time, charged to the first task
     private volatile @Nullable ResourceUsageMonitor usageMonitor; // set on load if usage is measured from outside
     private volatile @Nullable SharedMemoryLimit sharedMemory; // set if the process has a control group
@@ -50,7 +51,8 @@ public final class SandboxProcess implements TaskRunner {
     private volatile BooleanSupplier seesInputs = () -> true;
 
     /** Wraps a process that was just started. */
-    SandboxProcess(Process process, SandboxProcessContext context) {
+    SandboxProcess(Process process, SandboxProcessContext context, ResultBufferFiles buffers) {
+        this.buffers = buffers;
         this.process = process;
         this.context = context;
         this.out = new FrameOutput(process.getOutputStream());
@@ -205,6 +207,21 @@ public final class SandboxProcess implements TaskRunner {
     /** Like {@link #load(String, byte[], List)}. A job that trusts this worker also gets its key for task data. */
     public void load(String sha256, byte[] jar, List<Path> program, byte @Nullable [] taskDataKey)
             throws SandboxProcessDiedException {
+        try {
+            buffers.admit(taskDataKey != null, out);
+        } catch (IOException e) {
+            throw exitState.awaitDeath();
+        }
+        loadCode(sha256, jar, program, taskDataKey);
+    }
+
+    /** Loads the worker's own probe, which leaves the buffers for results to the job that follows it. */
+    void loadProbe(String sha256, byte[] jar) throws SandboxProcessDiedException {
+        loadCode(sha256, jar, List.of(), null);
+    }
+
+    private void loadCode(String sha256, byte[] jar, List<Path> program, byte @Nullable [] taskDataKey)
+            throws SandboxProcessDiedException {
         if (jar.length > SandboxProcessSettings.MAX_JAR) {
             throw new IllegalArgumentException("the jar is too large: " + jar.length + " bytes");
         }
@@ -212,7 +229,7 @@ public final class SandboxProcess implements TaskRunner {
         ResourceUsageMonitor.Layout measured = context.measured();
         if (measured != null) {
             usageMonitor =
-                    new ResourceUsageMonitor(process.toHandle(), cpuTime, context, measured, exitState, programs);
+                    new ResourceUsageMonitor(process.toHandle(), cpuTime, context, measured, exitState, programs, buffers);
         }
         SandboxCall loading = SandboxCall.task(context.profile(), Duration.ZERO);
         FrameOutput request = out.begin(FrameType.LOAD).text(sha256).number(program.size());
@@ -446,6 +463,12 @@ public final class SandboxProcess implements TaskRunner {
                 heartbeat.pong(frame);
             } else if (frame.type() == FrameType.PART) {
                 parts.add(frame, port);
+            } else if (frame.type() == FrameType.WANT_BUFFER) {
+                out.begin(FrameType.USE_BUFFER).number(buffers.lend(port)).send();
+            } else if (port != null && frame.type() == FrameType.FILLED) {
+                int length = parts.count(frame.number());
+                buffers.takeBack(length);
+                port.onLinkedResult(length);
             } else if (frame.type() == FrameType.PRINTED) {
                 frame.requireAtMost(Long.BYTES + SandboxProcessSettings.MAX_OUTPUT_FRAME_BYTES);
                 printed(frame.longNumber(), frame.rest(), port);

@@ -96,13 +96,21 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         // Only under bubblewrap do programs end with the process that has started them.
         boolean marksPrograms = !plan.level().isolated()
                 && (context.profile().runsPrograms() || context.profile().isUnconfined());
-        Process process = resources
+        ResultBufferFiles buffers = ResultBufferFiles.create(resources.folder(), number);
+        Process process;
+        try {
+        process = resources
                 .starter()
                 .start(
                         plan.directory(),
-                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, disk, options)),
+                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, disk, options, buffers)),
                         context.profile().isUnconfined(),
                         marksPrograms ? Map.of("GRIDSPACE_SANDBOX", cleanupProcess.mark(number)) : Map.of());
+} catch (IOException e) {
+buffers.delete();
+throw e;
+}
+process.onExit().thenAccept(ended -> buffers.delete());
         if (marksPrograms) {
             process.onExit().thenAccept(ended -> cleanupProcess.kill(number));
         }
@@ -115,7 +123,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
             process.onExit().thenAccept(ended -> delete(scratch));
             own = own.granting(scratch, "read,write,delete");
         }
-        SandboxProcess sandboxProcess = new SandboxProcess(process, own);
+        SandboxProcess sandboxProcess = new SandboxProcess(process, own, buffers);
         sandboxProcess.checkInputsBy(seesInputs);
         boolean ready = false;
         try {

@@ -1,6 +1,7 @@
 package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.UUID;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
@@ -67,6 +68,17 @@ public interface TaskRequestHandler {
      * in any other way, all parts are discarded. Called on the same thread as {@link #onRequest}.
      */
     void onResultPart(byte[] part);
+
+    /**
+     * Makes a hard link to a file into which the task may then write the start of its result. Returns false if the result
+     * must arrive in parts. Called on the same thread as {@link #onRequest}.
+     */
+    default boolean linkResult(Path buffer) {
+        return false;
+    }
+
+    /** Learns that the linked file holds the start of the result, and has this length. Parts may follow. */
+    default void onLinkedResult(int length) {}
 
     /**
      * Receives the next bytes of a file, or with none its end, which is answered with the name of the blob. Called on the same

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests results for a master on the same machine. No space exists, so any use of its hosts would fail. */
 class ResultFileTest {
@@ -77,6 +79,23 @@ class ResultFileTest {
         assertThat(path).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1048576, 1048576", "40000000, 0"})
+    void drop_resultInABuffer_emptiesOnlyALargeOne(int length, int keptLength) throws IOException {
+        Path buffer = Files.createFile(path.resolve("buffer"));
+        var parts = new ResultAssembler(null, Runnable::run, false, key);
+        assertThat(parts.link(buffer)).isTrue();
+        Files.write(buffer, new byte[length]);
+        parts.addLinked(length);
+        parts.finish(new byte[0], entry);
+        parts.close();
+
+        ResultAssembler.drop(entry, null, Runnable::run);
+
+        assertThat(LocalResult.in(entry).path()).doesNotExist();
+        assertThat(buffer).hasSize(keptLength);
+    }
+
     @Test
     void finish_masterElsewhere_usesTheEntry() throws IOException {
         assemble(new ResultAssembler(null, Runnable::run, false, newKey()));
@@ -105,7 +124,7 @@ class ResultFileTest {
                     out.write(part);
                 }
             };
-            assemble(new ResultAssembler(null, Runnable::run, () -> new ResultFile(name, filling), false));
+            assemble(new ResultAssembler(null, Runnable::run, buffer -> new ResultFile(name, filling), false));
         }
 
         assertThat(entry.value).isEqualTo(bytes);

@@ -28,7 +28,7 @@ import org.gridspace.wire.WireWriter;
  * A fake grid with an in-memory list of entries, for tests of sandbox processes. It has no leases, its transactions
  * provide no isolation, and it replies on the calling thread.
  */
-final class FakeGrid implements TaskRequestHandler {
+class FakeGrid implements TaskRequestHandler {
     final UUID job = UUID.randomUUID();
     final EntryCodec codec = new EntryCodec();
     private final List<EntryType> types = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +23,7 @@ class HostileChildTest {
 
     private static SandboxProcess sandboxProcess(Watchdog watchdog, SandboxRule rule, String script) throws Exception {
         Process process = new ProcessBuilder("/bin/sh", "-c", script).start();
-        return new SandboxProcess(process, SandboxProcessContext.of(rule.profile(), watchdog));
+        return new SandboxProcess(process, SandboxProcessContext.of(rule.profile(), watchdog), new ResultBufferFiles(List.of()));
     }
 
     @ParameterizedTest

@@ -28,7 +28,11 @@ final class SandboxRule implements AutoCloseable {
     private final Map<SandboxLevel, Sandbox> open = new EnumMap<>(SandboxLevel.class);
 
     SandboxRule(String wallTime, String cpuTime, String more) {
-        this.policy = POLICY.formatted(wallTime, cpuTime, more);
+        this(POLICY.formatted(wallTime, cpuTime, more));
+    }
+
+    SandboxRule(String policy) {
+        this.policy = policy;
     }
 
     static boolean hasBubblewrap() {

@@ -123,6 +123,10 @@ public final class ChildMain {
                 }
                 hasCode = frame.type() != FrameType.UNLOAD;
                 tasks.submit(frame);
+            } else if (frame.type() == FrameType.KEEP_BUFFERS && !hasCode) {
+                ResultBuffer.admit(frame.number() == 1);
+            } else if (frame.type() == FrameType.USE_BUFFER) {
+                ResultBuffer.onLent(frame.number());
             } else if (frame.type() == FrameType.SHOW_STACKS) {
                 out.begin(FrameType.STACKS).text(ThreadStacks.of(tasks)).send();
             } else if (frame.type() == FrameType.SHOW_POSITION) {

@@ -201,6 +201,7 @@ final class JobTaskExecutor {
                 door.close();
             }
             ResultOutputStream result = call.result();
+            result.returnBuffer();
             out.begin(FrameType.RETURNED)
                     .longNumber(System.nanoTime() - startNanos)
                     .rest(result.array(), result.length());

@@ -124,6 +124,20 @@ class GridInputIT {
     }
 
     @Test
+    void submit_manySmallAndLargeResults_areNotMixedUp() throws Exception {
+        int[] lengths = new Random(1).ints(60, 0, 600_000).toArray();
+        try (GridExecutor pool = grid.executor("mixed results")) {
+            List<Future<byte[]>> results = new ArrayList<>();
+            for (int length : lengths) {
+                results.add(pool.submit(() -> random(length)));
+            }
+            for (int i = 0; i < lengths.length; i++) {
+                assertThat(get(results.get(i))).isEqualTo(random(lengths[i]));
+            }
+        }
+    }
+
+    @Test
     void input_fileAndFolder_areThereForEachTask() throws Exception {
         byte[] bytes = new byte[LENGTH];
         new Random(1).nextBytes(bytes);

@@ -125,6 +125,14 @@ public enum FrameType {
     FILE,
     /** To the worker: the running programs may outlive their task. Contains a request number, and gets an empty {@link #ANSWER}. */
     KEEP_PROGRAMS,
+    /** To the sandbox process, before a job's {@link #LOAD}: 1 to keep the inherited buffers for results, or 0 to close them. */
+    KEEP_BUFFERS,
+    /** To the worker: the running task has begun to write a large result. Empty. */
+    WANT_BUFFER,
+    /** To the sandbox process: the reply to {@link #WANT_BUFFER}. Contains the number of a buffer, or -1. */
+    USE_BUFFER,
+    /** To the worker: the buffer holds the start of the result. Contains the number of those bytes. */
+    FILLED,
     /** To the sandbox process, at any time: report the element at which the running batch of a mapping is. Empty. */
     SHOW_POSITION,
     /** To the worker: the reply to {@link #SHOW_POSITION}. Contains the position, which is 0 for any other task. */

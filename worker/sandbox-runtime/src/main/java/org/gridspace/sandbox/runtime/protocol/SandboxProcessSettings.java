@@ -65,6 +65,15 @@ public record SandboxProcessSettings(int resultBytes, long outputBytes, List<Per
     /** See {@link #MOVED_PIPES}. */
     public static final int OUTPUT_PIPE = 5;
 
+    /** The descriptor of the first inherited file for large results. */
+    public static final int FIRST_BUFFER = 6;
+
+    /** The number of those files. A POSIX shell can open no descriptor above 9. */
+    public static final int BUFFERS = 4;
+
+    /** The worker's answer instead of the number of such a file, if a result must take the pipe. */
+    public static final int NO_BUFFER = -1;
+
     /** The system property that is set if the process must write a flight recording before it exits. */
     public static final String RECORDED = "gridspace.sandbox.recorded";
 
