@@ -513,7 +513,8 @@ class ResultReaderTest {
 
     static final class DeletesItsFile implements Serializable {
         private static final long serialVersionUID = 1L;
-        private static final LocalResult NAME = new LocalResult("b".repeat(32), UUID.randomUUID().toString(), 0);
+        private static final LocalResult NAME =
+                new LocalResult("b".repeat(32), UUID.randomUUID().toString(), 0);
 
         private void readObject(ObjectInputStream in) {
             NAME.delete();

@@ -78,7 +78,7 @@ final class ResourceUsageMonitor {
             Layout layout,
             ExitState exitState,
             @Nullable StartedPrograms programs,
- ResultBufferFiles buffers) {
+            ResultBufferFiles buffers) {
         this.buffers = buffers;
         this.outermost = outermost;
         this.programs = programs;
@@ -161,7 +161,8 @@ final class ResourceUsageMonitor {
         long limit = profile.limit(Resource.RESULT);
         if (buffers.longest() > limit) {
             exitState.kill(ExitReason.measured(
-                    Resource.RESULT, "it wrote more than " + Resource.RESULT.format(limit) + " into a file for results"));
+                    Resource.RESULT,
+                    "it wrote more than " + Resource.RESULT.format(limit) + " into a file for results"));
         }
     }
 

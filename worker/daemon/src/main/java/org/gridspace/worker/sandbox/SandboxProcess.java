@@ -228,8 +228,8 @@ public final class SandboxProcess implements TaskRunner {
         programs = context.profile().runsPrograms() ? new StartedPrograms(process.toHandle()) : null;
         ResourceUsageMonitor.Layout measured = context.measured();
         if (measured != null) {
-            usageMonitor =
-                    new ResourceUsageMonitor(process.toHandle(), cpuTime, context, measured, exitState, programs, buffers);
+            usageMonitor = new ResourceUsageMonitor(
+                    process.toHandle(), cpuTime, context, measured, exitState, programs, buffers);
         }
         SandboxCall loading = SandboxCall.task(context.profile(), Duration.ZERO);
         FrameOutput request = out.begin(FrameType.LOAD).text(sha256).number(program.size());

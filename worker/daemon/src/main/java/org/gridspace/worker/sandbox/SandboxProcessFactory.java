@@ -97,20 +97,10 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         boolean marksPrograms = !plan.level().isolated()
                 && (context.profile().runsPrograms() || context.profile().isUnconfined());
         ResultBufferFiles buffers = ResultBufferFiles.create(resources.folder(), number);
-        Process process;
-        try {
-        process = resources
-                .starter()
-                .start(
-                        plan.directory(),
-                        priority.wrapCommand(plan.command(cleanupProcess.mark(number), user, scratch, disk, options, buffers)),
-                        context.profile().isUnconfined(),
-                        marksPrograms ? Map.of("GRIDSPACE_SANDBOX", cleanupProcess.mark(number)) : Map.of());
-} catch (IOException e) {
-buffers.delete();
-throw e;
-}
-process.onExit().thenAccept(ended -> buffers.delete());
+        Process process = launch(
+                plan.command(cleanupProcess.mark(number), user, scratch, disk, options, buffers),
+                marksPrograms ? Map.of("GRIDSPACE_SANDBOX", cleanupProcess.mark(number)) : Map.of(),
+                buffers);
         if (marksPrograms) {
             process.onExit().thenAccept(ended -> cleanupProcess.kill(number));
         }
@@ -142,6 +132,21 @@ process.onExit().thenAccept(ended -> buffers.delete());
                 sandboxProcess.close();
                 cleanupProcess.kill(number); // its descendants may not yet be set to die with it
             }
+        }
+    }
+
+    /** Starts a process, and deletes its buffers when it has exited or could not start. */
+    private Process launch(List<String> command, Map<String, String> environment, ResultBufferFiles buffers)
+            throws IOException {
+        boolean isUnconfined = context.profile().isUnconfined();
+        try {
+            Process process =
+                    resources.starter().start(plan.directory(), priority.wrapCommand(command), isUnconfined, environment);
+            process.onExit().thenAccept(ended -> buffers.delete());
+            return process;
+        } catch (IOException e) {
+            buffers.delete();
+            throw e;
         }
     }
 

@@ -23,7 +23,8 @@ class HostileChildTest {
 
     private static SandboxProcess sandboxProcess(Watchdog watchdog, SandboxRule rule, String script) throws Exception {
         Process process = new ProcessBuilder("/bin/sh", "-c", script).start();
-        return new SandboxProcess(process, SandboxProcessContext.of(rule.profile(), watchdog), new ResultBufferFiles(List.of()));
+        return new SandboxProcess(
+                process, SandboxProcessContext.of(rule.profile(), watchdog), new ResultBufferFiles(List.of()));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package org.gridspace.worker.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -113,7 +114,8 @@ class ResultBuffersIT {
     private static List<String> openBuffers(SandboxProcess process) throws IOException {
         ProcessHandle outermost = ProcessHandle.of(process.pid()).orElseThrow();
         List<String> files = new ArrayList<>();
-        for (ProcessHandle each : Stream.concat(Stream.of(outermost), outermost.descendants()).toList()) {
+        for (ProcessHandle each :
+                Stream.concat(Stream.of(outermost), outermost.descendants()).toList()) {
             for (int i = 0; i < SandboxProcessSettings.BUFFERS; i++) {
                 Path link = Path.of("/proc/" + each.pid() + "/fd/" + (SandboxProcessSettings.FIRST_BUFFER + i));
                 if (Files.isSymbolicLink(link)) {
@@ -188,15 +190,23 @@ class ResultBuffersIT {
     }
 
     @Test
-    void limitOnResults_always_holdsForTheBuffers() throws Exception {
+    void result_aboveTheLimit_failsAndLeavesNoFile() throws Exception {
         try (SandboxProcess process = start(RULE, SandboxLevel.PROCESS, true)) {
-            assertThat(run(process, "tooLong").message).contains("larger than the policy's limit");
-            assertThat(LocalResult.unused(key).path().getParent()).isEmptyDirectory();
+            assertThatThrownBy(() -> run(process, "tooLong")).hasMessageContaining("exceeded the limit result");
 
+            assertThat(LocalResult.unused(key).path().getParent()).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void buffer_longerThanTheLimitOnResults_endsItsProcess() throws Exception {
+        try (SandboxProcess process = start(RULE, SandboxLevel.PROCESS, true)) {
+            consume(run(process, "longer"), 0, 900_000);
             ProcessHandle handle = ProcessHandle.of(process.pid()).orElseThrow();
+
             Files.write(offered.getFirst(), new byte[2 << 20]);
 
-            assertThat(handle.onExit()).succeedsWithin(1, TimeUnit.MINUTES);
+            assertThat(handle.onExit()).succeedsWithin(20, TimeUnit.SECONDS);
         }
     }
 }
