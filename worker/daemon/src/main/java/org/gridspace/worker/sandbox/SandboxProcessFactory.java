@@ -140,8 +140,9 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
             throws IOException {
         boolean isUnconfined = context.profile().isUnconfined();
         try {
-            Process process =
-                    resources.starter().start(plan.directory(), priority.wrapCommand(command), isUnconfined, environment);
+            Process process = resources
+                    .starter()
+                    .start(plan.directory(), priority.wrapCommand(command), isUnconfined, environment);
             process.onExit().thenAccept(ended -> buffers.delete());
             return process;
         } catch (IOException e) {
