@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A shared object with a value, a number and a monitor, for use by code whose bytecode Gridspace has not rewritten
- * (woven). The grid's synchronizers are built from cells. A thread may read or write the fields only while it holds the
- * monitor.
+ * (woven). The grid's synchronizers are built from cells. A thread may write the fields only while it holds the
+ * monitor, and reads them under the monitor or with the methods for volatile reads.
  *
  * <p>In addition, each process may have a <em>claim</em> on the cell: a number that the space removes when the
  * process's session ends. Thread-safe.
@@ -22,8 +22,10 @@ public final class Cell extends HeapObject implements Woven {
     private static final int VALUE = 0;
     private static final int NUMBER = 1;
 
-    private transient @Nullable Object value;
-    private transient long number;
+    private transient volatile @Nullable Object value;
+    private transient volatile long number;
+    /** The thread whose changes under the monitor are not yet published. Written under this. */
+    private transient volatile @Nullable Thread writer;
     /** This process's claim. While the cell is shared, the claim in the space counts instead, unless this one is deferred. */
     transient volatile long localClaim;
     /** The token of the cached monitor until whose return the claim is deferred, or 0. */
@@ -61,7 +63,23 @@ public final class Cell extends HeapObject implements Woven {
      *     monitor
      */
     public void exit() {
-        monitor().exit();
+        try {
+            monitor().exit();
+        } finally {
+            if (writer == Thread.currentThread() && !isMine()) {
+                endWriting();
+            }
+        }
+    }
+
+    private synchronized void beginWriting() {
+        writer = Thread.currentThread();
+    }
+
+    private synchronized void endWriting() {
+        if (writer == Thread.currentThread()) { // the next owner may already have begun
+            writer = null;
+        }
     }
 
     /** Returns whether the calling thread holds the monitor. */
@@ -110,6 +128,14 @@ public final class Cell extends HeapObject implements Woven {
         recordWaiters(now);
     }
 
+    /** Sets the value without loading the previous one. The caller holds the monitor of the cell that refers to this one. */
+    void overwrite(@Nullable Object now) {
+        beforeChange();
+        SharedMemory.writes(this, VALUE);
+        value = now;
+        wrote(VALUE);
+    }
+
     /** Sets the value to one that differs only in its waiting threads, which is no {@linkplain TaskGuard change} of shared state. */
     public void recordWaiters(@Nullable Object now) {
         SharedMemory.read(this);
@@ -136,10 +162,59 @@ public final class Cell extends HeapObject implements Woven {
         wrote(NUMBER);
     }
 
+    /** Reads the number as a volatile field is read. Enters the monitor only while a local thread changes the cell. */
+    public long volatileNumber() {
+        beforeUnlockedRead();
+        long read = number;
+        return completeUnlockedRead() ? read : underMonitor(this::number);
+    }
+
+    /** Like {@link #volatileNumber}, for the result of {@link #stored}. */
+    public @Nullable Object volatileValue() {
+        beforeUnlockedRead();
+        Object read = value;
+        return completeUnlockedRead() ? UnreadableSharedValue.retry(read) : underMonitor(this::stored);
+    }
+
+    private void beforeUnlockedRead() {
+        ObjectNode shared = node;
+        if (shared != null && shared.published) {
+            shared.heap.unlockedReads().beforeRead();
+        }
+        SharedMemory.read(this);
+    }
+
+    /** Returns false if the field that was read may hold a change that is not published, or was discarded. */
+    private boolean completeUnlockedRead() {
+        if (writer != null || isDiscarded()) {
+            return false;
+        }
+        completeRead();
+        return true;
+    }
+
+    private boolean isDiscarded() {
+        ObjectNode shared = node;
+        return gridspace$old && shared != null && shared.mustReload;
+    }
+
+    private <T extends @Nullable Object> T underMonitor(Supplier<T> read) {
+        enter();
+        try {
+            return read.get();
+        } finally {
+            exit();
+        }
+    }
+
     private void beforeChange() {
         ObjectNode shared = node;
         if (shared != null) {
             shared.heap.beforeChange();
+        }
+        Monitor used = madeMonitor();
+        if (used != null && used.isHeldByCurrentThread()) {
+            beginWriting();
         }
     }
 

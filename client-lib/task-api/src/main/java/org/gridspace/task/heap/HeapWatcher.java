@@ -129,6 +129,7 @@ final class HeapWatcher implements Runnable {
     /** Takes the heap out of its {@link MemoryOrder} until the space answers again. */
     synchronized void leaveOrder() {
         heap.order().remove(heap);
+        heap.unlockedReads().expire();
         isOrdered = false;
     }
 
@@ -335,6 +336,7 @@ final class HeapWatcher implements Runnable {
                     reportGcRoots();
                 }
             } catch (RuntimeException e) { // space unreachable or value unreadable; callers get the error
+                heap.unlockedReads().expire();
                 if (e instanceof HeapFailure failure && failure.reason() == HeapFailure.Reason.REFUSED) {
                     kept.values().forEach(Monitor::giveBackIfFree); // without its rights, this process gets no recalls
                 }
@@ -352,6 +354,7 @@ final class HeapWatcher implements Runnable {
         synchronized (this) {
             if (!readable && kept.isEmpty()) {
                 thread = null;
+                heap.unlockedReads().expire();
                 return true;
             }
         }

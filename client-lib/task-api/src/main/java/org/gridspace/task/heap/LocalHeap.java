@@ -50,9 +50,8 @@ final class LocalHeap {
     private final MonitorReleaser monitorReleaser = new MonitorReleaser();
     private final MonitorPublisher monitorPublisher = new MonitorPublisher(this);
     private final GcRootReporter gcRoots = new GcRootReporter(this, nodeTable);
-
     private final SharedWaits waits = new SharedWaits(this);
-
+    private final UnlockedReads unlockedReads = new UnlockedReads(this);
     private final long process = ThreadLocalRandom.current().nextLong();
     private volatile long epoch;
     private volatile int invalidations;
@@ -87,6 +86,10 @@ final class LocalHeap {
 
     SharedWaits waits() {
         return waits;
+    }
+
+    UnlockedReads unlockedReads() {
+        return unlockedReads;
     }
 
     /** See {@link TaskGuard#beforeChange}. */
@@ -286,7 +289,6 @@ final class LocalHeap {
             List<HeapStep.Signal> signals,
             boolean endsSection,
             int tries) {
-        boolean mayRepeat = tries < MAX_ATTEMPTS;
         Prepared ready = prepare(state, unpublished, endsSection);
         PendingHeapChanges release = ready.release;
         List<HeapChange> changes = ready.changes;
@@ -315,7 +317,7 @@ final class LocalHeap {
             }
             news = perform(step(ready.asked, held, batches.get(batches.size() - 1), signals, back));
         } catch (HeapFailure e) {
-            repeats = mayRepeat && batches.size() == 1 && e.reason() == HeapFailure.Reason.MISSING;
+            repeats = tries < MAX_ATTEMPTS && batches.size() == 1 && e.reason() == HeapFailure.Reason.MISSING;
             if (e.reason() == HeapFailure.Reason.LOST) {
                 state.heldMonitors().forEach(Monitor::lose);
             }
@@ -333,6 +335,7 @@ final class LocalHeap {
         if (news == null) {
             return false;
         }
+        order.expireReadsBut(this);
         HeapNews given = news;
         watcher.lastContact(now);
         settle(() -> {

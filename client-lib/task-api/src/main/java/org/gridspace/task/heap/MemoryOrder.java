@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
  * changes in every heap, and an acquisition refreshes every heap.
  *
  * <p>Only heaps with shared objects or arrays take part. The cells of a synchronizer are read under their own monitors,
- * so a heap of cells costs nothing here. Thread-safe.
+ * or by {@link UnlockedReads}, so a heap of cells costs no request here. Thread-safe.
  */
 public final class MemoryOrder {
     static final MemoryOrder OF_PROCESS = new MemoryOrder();
 
     private final CopyOnWriteArrayList<LocalHeap> heaps = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<UnlockedReads> reads = new CopyOnWriteArrayList<>();
     private volatile int size; // written under this
 
     /** Creates the order of a process without heaps. */
@@ -33,6 +34,7 @@ public final class MemoryOrder {
      */
     public static void release() {
         OF_PROCESS.releaseAllBut(null, false);
+        OF_PROCESS.expireReadsBut(null);
     }
 
     /** Like {@link #release}, for a thread that is about to give up a lock. */
@@ -51,12 +53,35 @@ public final class MemoryOrder {
 
     synchronized void add(LocalHeap heap) {
         heaps.addIfAbsent(heap);
-        size = heaps.size();
+        count();
     }
 
     synchronized void remove(LocalHeap heap) {
         heaps.remove(heap);
-        size = heaps.size();
+        count();
+    }
+
+    synchronized void addReads(UnlockedReads ofHeap) {
+        reads.addIfAbsent(ofHeap);
+        count();
+    }
+
+    synchronized void removeReads(UnlockedReads ofHeap) {
+        reads.remove(ofHeap);
+        count();
+    }
+
+    private void count() {
+        size = heaps.size() + reads.size();
+    }
+
+    /** Makes the next unlocked read in each other heap ask the space, so that it cannot appear to have happened earlier. */
+    void expireReadsBut(@Nullable LocalHeap own) {
+        for (UnlockedReads each : reads) {
+            if (own == null || each != own.unlockedReads()) {
+                each.expire();
+            }
+        }
     }
 
     /** Called when a thread polls shared objects, which may be in any heap. */
@@ -91,6 +116,7 @@ public final class MemoryOrder {
     }
 
     void acquireAllBut(@Nullable LocalHeap own) {
+        expireReadsBut(own);
         if (size == 0 || isSerializing()) {
             return;
         }

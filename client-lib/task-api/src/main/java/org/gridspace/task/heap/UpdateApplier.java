@@ -1,5 +1,6 @@
 package org.gridspace.task.heap;
 
+import org.gridspace.vocabulary.heap.HeapLimits;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.Reference;
 import java.lang.reflect.Array;
@@ -148,9 +149,14 @@ final class UpdateApplier {
         if (here == null) {
             return;
         }
-        if (told instanceof HeapNews.Told) {
+        if (told instanceof HeapNews.Told listed) {
             if (here.isStale() || told.version() > heap.epoch()) {
                 outdate(here, told.version());
+            }
+            if (here instanceof ObjectNode object
+                    && object.object instanceof Cell
+                    && listed.bytes() > HeapLimits.UNREQUESTED_BYTES) {
+                outdated.remove(object.number); // a large value of a collection is fetched only for its reader
             }
         } else if (here.published && here.sending == 0) {
             if (here instanceof ArrayNode) {

@@ -1,5 +1,6 @@
 package org.gridspace.task.sync;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * One bucket of a {@link GridMap}: a small shared object ({@link Cell}) that stores a list of alternating keys and
  * values. When a bucket grows too large, its mappings are split among child cells, and the cell permanently becomes an
  * inner node of a hash trie. Lookups can therefore traverse inner nodes without entering their monitors. A list of odd
- * size marks an inner node.
+ * size marks an inner node. A large value is {@linkplain SeparateValues stored in a cell of its own}.
  *
  * <p>Each instance serves one operation of a thread that holds the cell's monitor.
  */
@@ -63,10 +64,10 @@ final class Bucket {
         return stored instanceof List<?> list && list.size() % 2 == 0 ? (List<Object>) list : List.of();
     }
 
-    /** Returns a stored key or value, or throws if it is a placeholder. */
+    /** Returns a stored key or value, loading it if it is large, or throws if it is a placeholder. */
     static @Nullable Object readable(@Nullable Object stored) {
         return UnreadableSharedValue.require(
-                stored,
+                SeparateValues.resolve(stored),
                 "The mapping stays in the map. Read it with the classes that wrote it, or discard it with map.keySet().remove(key)"
                         + " or ((GridMap<?, ?>) map).removeUnreadable()");
     }
@@ -78,7 +79,8 @@ final class Bucket {
             var entries = new SeparateValues(before);
             for (int i = entries.size() - 2; i >= 0; i -= 2) {
                 List<Object> mapping = entries.subList(i, i + 2);
-                if (mapping.stream().anyMatch(UnreadableSharedValue.class::isInstance)) {
+                if (mapping.stream().map(SeparateValues::resolve).anyMatch(UnreadableSharedValue.class::isInstance)) {
+                    SeparateValues.replace(mapping.get(1), null);
                     mapping.clear();
                 }
             }
@@ -104,6 +106,7 @@ final class Bucket {
                 cell.value(null);
             }
             for (int i = 0; i < entries.size(); i += 2) {
+                SeparateValues.replace(entries.get(i + 1), null);
                 removedKeys.accept(entries.get(i));
             }
         } finally {
@@ -120,7 +123,7 @@ final class Bucket {
         return -1;
     }
 
-    /** Returns the value of a key, which may be a placeholder, or null if there is none. */
+    /** Returns the stored value of a key, which may not be {@linkplain #readable readable} yet, or null if there is none. */
     @Nullable
     Object get(Object key) {
         int at = indexOf(key);
@@ -138,9 +141,10 @@ final class Bucket {
         List<Object> entries = new SeparateValues(before);
         int at = indexOf(key);
         if (value == null && at >= 0) {
+            SeparateValues.replace(entries.get(at + 1), null);
             entries.subList(at, at + 2).clear();
         } else if (value != null && at >= 0) {
-            entries.set(at + 1, value);
+            entries.set(at + 1, Objects.requireNonNull(SeparateValues.replace(entries.get(at + 1), value)));
         } else if (value != null) {
             KeyHash.requireFindable(key);
             entries.add(key);

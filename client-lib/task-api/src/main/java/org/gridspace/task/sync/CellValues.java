@@ -32,7 +32,8 @@ final class CellValues {
         root.watch(cell, value, () -> unwrap(cell.known()) == value);
     }
 
-    private static @Nullable Object unwrap(@Nullable Object value) {
+    /** Returns the program's value for the contents of a cell. */
+    static @Nullable Object unwrap(@Nullable Object value) {
         return value instanceof SimpleImmutableEntry<?, ?> wrapped ? wrapped.getValue() : value;
     }
 }

@@ -47,9 +47,9 @@ public final class GridAtomicLong extends Number {
         }
     }
 
-    /** Returns the current value. */
+    /** Returns the current value, with the cost and the memory effects of reading a volatile field of a shared object. */
     public long get() {
-        return change(now -> now, false);
+        return cell.volatileNumber();
     }
 
     /** Sets the value. */

@@ -46,10 +46,14 @@ public final class GridAtomicReference<V> implements Serializable {
         return new GridAtomicReference<>(cell);
     }
 
-    @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
     private @Nullable V value() {
+        return readable(CellValues.of(cell));
+    }
+
+    @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
+    private @Nullable V readable(@Nullable Object stored) {
         return (V) UnreadableSharedValue.require(
-                CellValues.of(cell),
+                stored,
                 "The value stays in the reference. Read it with the classes that wrote it, or replace it with set");
     }
 
@@ -65,16 +69,11 @@ public final class GridAtomicReference<V> implements Serializable {
         }
     }
 
-    /** Returns the current value. */
+    /** Returns the current value, with the cost and the memory effects of reading a volatile field of a shared object. */
     public @Nullable V get() {
-        cell.enter();
-        try {
-            V value = value();
-            CellValues.watch(cell, cell, value);
-            return value;
-        } finally {
-            cell.exit();
-        }
+        V value = readable(CellValues.unwrap(cell.volatileValue()));
+        CellValues.watch(cell, cell, value);
+        return value;
     }
 
     /** Sets the value, even if this program cannot read the previous one. */

@@ -1,5 +1,6 @@
 package org.gridspace.task.sync;
 
+import org.gridspace.task.heap.SeparateValues;
 import java.io.Serializable;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
@@ -158,12 +159,11 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // an equal value is another copy
     private void watch(Cell bucket, Object key, @Nullable Object value) {
         root.watch(
                 key,
                 value,
-                () -> bucket.known() instanceof List<?> all && all.stream().anyMatch(each -> each == value));
+                () -> bucket.known() instanceof List<?> all && all.stream().anyMatch(each -> SeparateValues.standsFor(each, value)));
     }
 
     @Override
@@ -332,6 +332,9 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         private Cell bucket = root;
         private List<Object> entries = List.of();
         private int at;
+        /** The value of the next mapping, or null if it is not known yet. It is loaded only if values are given. */
+        private @Nullable Object nextValue;
+
         private @Nullable K last;
 
         EntryIterator(boolean givesValues) {
@@ -340,12 +343,17 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
 
         @Override
         public boolean hasNext() {
-            while (at >= entries.size() && buckets.hasNext()) {
-                bucket = buckets.next();
-                entries = entriesOf(bucket);
-                at = 0;
+            while (nextValue == null && (at < entries.size() || buckets.hasNext())) {
+                if (at < entries.size()) {
+                    nextValue = givesValues ? SeparateValues.resolve(entries.get(at + 1)) : entries.get(at + 1);
+                    at += nextValue == null ? 2 : 0; // removed since the bucket was read
+                } else {
+                    bucket = buckets.next();
+                    entries = entriesOf(bucket);
+                    at = 0;
+                }
             }
-            return at < entries.size();
+            return nextValue != null;
         }
 
         @Override
@@ -355,7 +363,8 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
                 throw new NoSuchElementException();
             }
             K key = (K) entries.get(at);
-            V value = (V) entries.get(at + 1);
+            V value = (V) Objects.requireNonNull(nextValue);
+            nextValue = null;
             at += 2;
             last = null;
             Bucket.readable(key);

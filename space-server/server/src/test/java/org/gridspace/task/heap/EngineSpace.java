@@ -1,5 +1,7 @@
 package org.gridspace.task.heap;
 
+import org.gridspace.vocabulary.heap.HeapPart;
+import org.gridspace.vocabulary.heap.HeapChange;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
@@ -139,6 +141,9 @@ final class EngineSpace implements AutoCloseable {
 
     final class Process implements HeapPort {
         final AtomicInteger requests = new AtomicInteger();
+        /** The bytes of values that this process has sent and received. */
+        final AtomicLong bytes = new AtomicLong();
+
         private volatile long session = open();
         private volatile boolean isCutOff;
         private volatile Runnable whileReading = () -> {};
@@ -307,9 +312,27 @@ final class EngineSpace implements AutoCloseable {
                 outcome = ask(step);
             }
             if (outcome instanceof CommandOutcome.Synced synced) {
+                countBytes(step, synced.news());
                 return synced.news();
             }
             throw failure((CommandOutcome.Refused) outcome);
+        }
+
+        private void countBytes(HeapStep step, HeapNews news) {
+            for (HeapChange change : step.changes()) {
+                countBytes(change.parts());
+            }
+            for (HeapNews.Node node : news.nodes()) {
+                if (node instanceof HeapNews.Whole whole) {
+                    countBytes(whole.parts());
+                } else if (node instanceof HeapNews.Changed changed) {
+                    countBytes(changed.parts());
+                }
+            }
+        }
+
+        private void countBytes(List<HeapPart> parts) {
+            parts.forEach(part -> bytes.addAndGet(part.bytes().length));
         }
 
         private CommandOutcome ask(HeapStep step) {
@@ -369,6 +392,7 @@ final class EngineSpace implements AutoCloseable {
             CommandOutcome outcome =
                     apply(new Command.Origin(session, nextSequence()).asks(n -> new HeapRequest.ReadHeap(n, reading)));
             if (outcome instanceof CommandOutcome.HeapRead read) {
+                countBytes(read.stretch().parts());
                 return read.stretch();
             }
             throw failure((CommandOutcome.Refused) outcome);

@@ -220,6 +220,6 @@ class UnreadableValuesTest {
         assertThat(GridAtomicReference.in(root(writer)).get()).isEqualTo(new Bad("kept"));
 
         reference.set("new");
-        assertThat(GridAtomicReference.in(root(writer)).get()).isEqualTo("new");
+        assertThat(GridAtomicReference.in(root(writer)).getAndSet("newer")).isEqualTo("new");
     }
 }

@@ -24,7 +24,7 @@ final class Interpreter {
         this.world = world;
         this.site = site;
         this.thread = thread;
-        world.stores().forEach((number, store) -> heldArrays.put(number, store.held()));
+        world.stores().forEach((number, variables) -> heldArrays.put(number, variables.begin()));
     }
 
     /** Runs a thread, and returns the values that it and its children have read. */

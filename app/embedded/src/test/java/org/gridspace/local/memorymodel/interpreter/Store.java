@@ -42,6 +42,7 @@ final class Store extends SharedObject {
             case HELD_ELEMENT -> kept[0];
             case NEW_OBJECT -> box.value;
             case NEW_ARRAY -> replaced[0];
+            case ATOMIC -> throw new IllegalArgumentException("an atomic number is no field");
         };
     }
 
@@ -60,6 +61,7 @@ final class Store extends SharedObject {
             case HELD_ELEMENT -> kept[0] = value;
             case NEW_OBJECT -> box = new Box(value);
             case NEW_ARRAY -> replaced = new long[] {value};
+            case ATOMIC -> throw new IllegalArgumentException("an atomic number is no field");
         }
     }
 

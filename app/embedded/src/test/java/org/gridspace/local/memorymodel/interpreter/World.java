@@ -10,7 +10,7 @@ import org.gridspace.local.memorymodel.program.Program;
 import org.gridspace.local.memorymodel.program.Synchronizer;
 
 /** A program with its shared objects and synchronizers, by their numbers. Tasks and subtasks capture all of it. */
-record World(Program program, Map<Integer, Store> stores, Map<Integer, Channel> channels, Map<Integer, Mutex> mutexes)
+record World(Program program, Map<Integer, Variables> stores, Map<Integer, Channel> channels, Map<Integer, Mutex> mutexes)
         implements Serializable {
     /** @param onlyNamed whether to leave out the objects of the job's heap, which a second master cannot reach */
     static World create(Program program, ObjectFactory objects, boolean onlyNamed) {
@@ -19,7 +19,8 @@ record World(Program program, Map<Integer, Store> stores, Map<Integer, Channel> 
             boolean isNamed = program.namedStores().get(i);
             if (isNamed || !onlyNamed) {
                 String name = isNamed ? program.seed() + " store " + i : null;
-                world.stores.put(i, objects.sharedObject(name, Store.class, Store::new));
+                Store store = objects.sharedObject(name, Store.class, Store::new);
+                world.stores.put(i, new Variables(store, objects.atomicLong(isNamed ? name + " number" : null)));
             }
         }
         program.synchronizers().stream()
@@ -44,10 +45,10 @@ record World(Program program, Map<Integer, Store> stores, Map<Integer, Channel> 
         }
     }
 
-    private record BarrierAction(Store store, Location location) implements Runnable, Serializable {
+    private record BarrierAction(Variables variables, Location location) implements Runnable, Serializable {
         @Override
         public void run() {
-            store.add(location.part(), store.held(), 1);
+            variables.add(location.part(), variables.store().held(), 1);
         }
     }
 }

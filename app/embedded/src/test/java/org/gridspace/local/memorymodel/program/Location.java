@@ -19,7 +19,9 @@ public record Location(int store, Part part) implements Serializable {
         /** A field of a shared object that each write replaces. */
         NEW_OBJECT,
         /** An element of an array that each write replaces. */
-        NEW_ARRAY
+        NEW_ARRAY,
+        /** An atomic number beside the shared object. If they are named, it has a heap of its own. */
+        ATOMIC
     }
 
     @Override
