@@ -1,5 +1,6 @@
 package org.gridspace.task;
 
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.gridspace.annotation.Internal;
 import org.jspecify.annotations.Nullable;
@@ -10,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Subtasks {
-    private static volatile @Nullable UnaryOperator<byte[]> packing;
+    private static volatile @Nullable Supplier<UnaryOperator<byte[]>> packing;
 
     private Subtasks() {}
 
-    /** Sets the function that packs the subtasks of the running task. */
-    public static void packWith(UnaryOperator<byte[]> how) {
+    /** Sets the source of the functions that pack the subtasks of the running task. */
+    public static void packWith(Supplier<UnaryOperator<byte[]>> how) {
         packing = how;
     }
 
@@ -25,11 +26,11 @@ public final class Subtasks {
     }
 
     /**
-     * Returns a serialized subtask in the form in which it is sent. The bytes are unchanged if no packing function is
-     * set.
+     * Returns the function that gives a serialized subtask the form in which it is sent. The function has a copy of the
+     * static values, so any thread can call it later. It leaves the bytes unchanged if no packing function is set.
      */
-    public static byte[] packed(byte[] subtask) {
-        UnaryOperator<byte[]> how = packing;
-        return how == null ? subtask : how.apply(subtask);
+    public static UnaryOperator<byte[]> packer() {
+        Supplier<UnaryOperator<byte[]>> how = packing;
+        return how == null ? UnaryOperator.identity() : how.get();
     }
 }

@@ -2,6 +2,7 @@ package org.gridspace.travel;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.WriteHooks;
@@ -59,6 +60,22 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
     /** Encodes the task. */
     public byte[] toByteArray() {
         return encode(environment, constant, List.of(body), isBodyInBlob);
+    }
+
+    /**
+     * Encodes a subtask. The body has an empty byte array in place of the task, so that many subtasks can share it. The
+     * serialized subtask and its length follow the body.
+     */
+    public byte[] encodeWithSubtask(byte[] subtask) {
+        byte[] length =
+                ByteBuffer.allocate(Integer.BYTES).putInt(subtask.length).array();
+        return encode(environment, constant, List.of(body, subtask, length), false);
+    }
+
+    /** Returns the argument of {@link #encodeWithSubtask} from the decoded envelope. */
+    public byte[] subtask() {
+        int end = body.length - Integer.BYTES;
+        return Arrays.copyOfRange(body, end - ByteBuffer.wrap(body).getInt(end), end);
     }
 
     /** Like {@link #toByteArray}, for a body in several pieces. */

@@ -93,6 +93,11 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     }
 
     @Override
+    public boolean isFinished() {
+        return open.isFinished();
+    }
+
+    @Override
     public long number() {
         return numbers.incrementAndGet();
     }

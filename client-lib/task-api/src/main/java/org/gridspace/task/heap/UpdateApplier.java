@@ -1,6 +1,5 @@
 package org.gridspace.task.heap;
 
-import org.gridspace.vocabulary.heap.HeapLimits;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.Reference;
 import java.lang.reflect.Array;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.gridspace.vocabulary.heap.HeapKind;
+import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;

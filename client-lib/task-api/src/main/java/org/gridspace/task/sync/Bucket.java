@@ -1,8 +1,8 @@
 package org.gridspace.task.sync;
 
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.gridspace.task.heap.Cell;

@@ -1,6 +1,5 @@
 package org.gridspace.task.sync;
 
-import org.gridspace.task.heap.SeparateValues;
 import java.io.Serializable;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
@@ -21,6 +20,7 @@ import java.util.function.Function;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.heap.Cell;
+import org.gridspace.task.heap.SeparateValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,7 +163,8 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         root.watch(
                 key,
                 value,
-                () -> bucket.known() instanceof List<?> all && all.stream().anyMatch(each -> SeparateValues.standsFor(each, value)));
+                () -> bucket.known() instanceof List<?> all
+                        && all.stream().anyMatch(each -> SeparateValues.standsFor(each, value)));
     }
 
     @Override

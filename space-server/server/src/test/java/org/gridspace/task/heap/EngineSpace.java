@@ -1,7 +1,5 @@
 package org.gridspace.task.heap;
 
-import org.gridspace.vocabulary.heap.HeapPart;
-import org.gridspace.vocabulary.heap.HeapChange;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
@@ -37,8 +35,10 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.HeapStretch;

@@ -217,7 +217,9 @@ class ReadCostTest {
             switch (random.nextInt(12)) {
                 case 0, 1, 2, 3 -> assertThat(map.put(key, value)).isEqualTo(expected.put(key, value));
                 case 4 -> assertThat(map.remove(key)).isEqualTo(expected.remove(key));
-                case 5 -> assertThat(map.keySet().remove(key)).isEqualTo(expected.keySet().remove(key));
+                case 5 ->
+                    assertThat(map.keySet().remove(key))
+                            .isEqualTo(expected.keySet().remove(key));
                 case 6 -> assertThat(map.putIfAbsent(key, value)).isEqualTo(expected.putIfAbsent(key, value));
                 case 7 -> assertThat(new HashMap<>(map)).isEqualTo(expected);
                 default -> assertThat(map.get(key)).isEqualTo(expected.get(key));

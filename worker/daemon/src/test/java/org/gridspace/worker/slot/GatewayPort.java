@@ -1,7 +1,9 @@
 package org.gridspace.worker.slot;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.util.Arrays;
 import java.util.List;
@@ -21,11 +23,17 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     private final TaskGateway gateway;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
+    private final List<byte[]> subtasks = new CopyOnWriteArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     GatewayPort(TaskGateway gateway) {
         this.gateway = gateway;
         gateway.begin(this);
+    }
+
+    /** Returns the subtasks that were published so far. */
+    List<byte[]> subtasks() {
+        return subtasks;
     }
 
     List<String> warnings() {
@@ -60,6 +68,11 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     @Override
     public int task() {
         return gateway.number();
+    }
+
+    @Override
+    public boolean isFinished() {
+        return open.isFinished();
     }
 
     @Override
@@ -112,8 +125,17 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     }
 
     @Override
-    public boolean submit(long number, byte[] task) {
-        throw new UnsupportedOperationException("no subtasks here");
+    public synchronized boolean submit(long number, byte[] task) throws InterruptedException {
+        if (!open.reserve(number, RequestCategory.REQUEST)) {
+            return false;
+        }
+        subtasks.add(task);
+        try {
+            gateway.onSubtask(number, task);
+            return true;
+        } catch (BadFrameException e) {
+            throw new AssertionError("a child would be killed for this", e);
+        }
     }
 
     @Override
@@ -126,8 +148,10 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     }
 
     @Override
-    public Object read(byte[] bytes) {
-        throw new UnsupportedOperationException("no job's classes here");
+    public Object read(byte[] bytes) throws IOException, ClassNotFoundException {
+        try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
+            return in.readObject();
+        }
     }
 
     @Override

@@ -41,6 +41,7 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.task.JobBound;
 import org.gridspace.task.JobSpace;
+import org.gridspace.task.Subtask;
 import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -349,6 +350,30 @@ class TaskGatewayTest {
         gateway.end();
         await().atMost(SECONDS, TimeUnit.SECONDS)
                 .until(() -> read(QueuedTaskEntry.subtask(job, number)).isEmpty());
+    }
+
+    @Test
+    void subtasks_withoutIdleWorkers_runInTheirParentWithoutRequests() throws Exception {
+        var port = new GatewayPort(gateway(proven(UUID.randomUUID()), new Pipe(true)));
+        JobSpace space = new PipeSpaceFactory().of(port);
+        Subtask<String> oldest = space.submit(() -> "oldest");
+        space.submit(() -> "second");
+        await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> !port.subtasks().isEmpty());
+        long requests = port.number();
+        long start = System.nanoTime();
+
+        for (int i = 0; i < 2_000; i++) {
+            int number = i;
+            assertThat(space.submit(() -> number).get()).isEqualTo(i);
+        }
+
+        long looks = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / 10;
+        assertThat(port.number() - requests).isLessThan(5 + looks);
+        assertThat(port.subtasks()).hasSize(1);
+        assertThat(oldest.get()).isEqualTo("oldest");
+        await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> port.subtasks().size() == 2);
+        port.kill("has ended");
+        assertThatThrownBy(() -> space.submit(() -> "late")).hasMessageContaining("already ended");
     }
 
     /** A worker that cannot run the parent task must not take its subtask. */

@@ -124,6 +124,11 @@ final class PipeRequestChannel implements TaskRequestChannel {
     }
 
     @Override
+    public boolean isFinished() {
+        return open.isFinished();
+    }
+
+    @Override
     public long number() {
         return requestNumbers.incrementAndGet();
     }

@@ -1,5 +1,6 @@
 package org.gridspace.sandbox.runtime;
 
+import java.util.function.UnaryOperator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,8 +112,8 @@ final class ProgramStateRestorer {
         attached.apply(others);
         Object opened = body[1];
         boolean isSubtask = opened instanceof byte[];
-        if (opened instanceof byte[] serialized) {
-            opened = loader.guard().readTrusted(serialized);
+        if (isSubtask) {
+            opened = loader.guard().readTrusted(parts.subtask());
         }
         String[] variables = body.length > 3 && !loader.allowsLocalChanges() ? (String[]) body[2] : NO_TEXTS;
         if (opened != null && !loader.allowsLocalChanges()) {
@@ -134,6 +135,7 @@ final class ProgramStateRestorer {
         private final Object[] others;
         private final String[] variables;
         private final Object[] librarySettings;
+        private byte[] subtaskBody = {}; // Guarded by this.
 
         OpenedTask(
                 @Nullable Object task,
@@ -193,15 +195,25 @@ final class ProgramStateRestorer {
             }
         }
 
-        /** Wraps a serialized subtask with the settings and static field values that this task received. */
-        byte[] pack(byte[] subtask) {
+        /**
+         * Returns a function that wraps a serialized subtask with the settings and static field values that this task
+         * received. The values are serialized only once, unless the task may change them.
+         */
+        synchronized UnaryOperator<byte[]> packer() {
+            if (subtaskBody.length == 0 || loader.allowsLocalChanges()) {
+                byte[] now = writeSubtaskBody();
+                subtaskBody = Arrays.equals(now, subtaskBody) ? subtaskBody : now; // Waiting subtasks share one copy.
+            }
+            return new TaskEnvelope(parts.environment(), parts.constant(), subtaskBody, false)::encodeWithSubtask;
+        }
+
+        private byte[] writeSubtaskBody() {
             try {
-                byte[] body = ObjectGraph.write(
+                return ObjectGraph.write(
                         variables.length == 0
-                                ? new Object[] {others, subtask}
-                                : new Object[] {others, subtask, variables, NO_TEXTS},
+                                ? new Object[] {others, new byte[0]}
+                                : new Object[] {others, new byte[0], variables, NO_TEXTS},
                         new SubtaskWriteHooks(others.length == 0 ? Map.of() : copies.unchangedParts()));
-                return new TaskEnvelope(parts.environment(), parts.constant(), body, false).toByteArray();
             } catch (IOException e) {
                 throw new IllegalStateException(e);
             }

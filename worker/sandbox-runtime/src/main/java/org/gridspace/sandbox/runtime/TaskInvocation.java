@@ -86,7 +86,7 @@ final class TaskInvocation {
     @SuppressWarnings("checkstyle:IllegalCatch") // It is thrown again.
     private void invoke() throws Exception {
         ProgramStateRestorer.OpenedTask opened = program.open(task, number);
-        Subtasks.packWith(opened::pack);
+        Subtasks.packWith(opened::packer);
         Object value;
         try {
             value = call(opened.task());

@@ -10,7 +10,8 @@ import org.gridspace.local.memorymodel.program.Program;
 import org.gridspace.local.memorymodel.program.Synchronizer;
 
 /** A program with its shared objects and synchronizers, by their numbers. Tasks and subtasks capture all of it. */
-record World(Program program, Map<Integer, Variables> stores, Map<Integer, Channel> channels, Map<Integer, Mutex> mutexes)
+record World(
+        Program program, Map<Integer, Variables> stores, Map<Integer, Channel> channels, Map<Integer, Mutex> mutexes)
         implements Serializable {
     /** @param onlyNamed whether to leave out the objects of the job's heap, which a second master cannot reach */
     static World create(Program program, ObjectFactory objects, boolean onlyNamed) {

@@ -231,7 +231,7 @@ public final class DividedTasks {
     }
 
     /**
-     * Submits more subtasks than the space accepts and waits only for the last. Returns that result and the outcome of
+     * Submits more subtasks than the space would accept, and waits only for the last. Returns that result and the outcome of
      * one further write.
      */
     static GridCallable<String> flood(int count) {

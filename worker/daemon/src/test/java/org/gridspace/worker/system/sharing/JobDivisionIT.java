@@ -232,10 +232,10 @@ class JobDivisionIT {
     }
 
     @Test
-    void subtasks_moreThanTheSpaceTakes_areRunByTheirParent() throws Exception {
+    void subtasks_thatNoWorkerTakes_doNotFillTheSpace() throws Exception {
         try (WorkerNode worker = worker(1);
                 GridExecutor pool = grid.executor("flood of subtasks")) {
-            assertThat(get(pool.submit(DividedTasks.flood(10_500)))).isEqualTo("10499 FULL");
+            assertThat(get(pool.submit(DividedTasks.flood(10_500)))).isEqualTo("10499 written");
             assertThat(worker.stats()).isNotNull();
         }
     }

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.codec.EntryCodec;
-import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.JobLock;
@@ -28,7 +27,6 @@ import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.task.heap.TaskHeaps;
-import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.ChunkRequest;
@@ -52,6 +50,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     private final UUID job;
     private final int task;
     private final AttemptGuard guard;
+    private final SubtaskPublisher publisher = new SubtaskPublisher();
     private final ConcurrentHashMap<String, PipeLock> locks = new ConcurrentHashMap<>();
     private @Nullable TaskFiles files; // guarded by this
 
@@ -67,6 +66,10 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
 
     AttemptGuard guard() {
         return guard;
+    }
+
+    SubtaskPublisher publisher() {
+        return publisher;
     }
 
     static PipeSpace of(TaskRequestChannel port, EntryCodec codec) {
@@ -195,24 +198,22 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
 
     @Override
     public <T extends @Nullable Object> Subtask<T> submit(GridCallable<T> task) {
+        link().requester().requireRunning();
         var mentions = new ReferencedSharedObjects();
         TaskRequestChannel port = link().requester().port();
-        byte[] bytes = send(mentions, () -> CheckpointAndSubtaskSerializer.subtask(task, port));
-        TaskLineage lineage = guard.onSubmit();
-        byte[] packed = lineage.prependTo(send(mentions, () -> Subtasks.packed(bytes)));
+        PipeSubtask.Code code = send(
+                mentions,
+                () -> new PipeSubtask.Code(CheckpointAndSubtaskSerializer.subtask(task, port), Subtasks.packer()));
+        var subtask = new PipeSubtask<T>(this, code, guard.onSubmit(), () -> captured.remove(mentions));
         if (!mentions.isEmpty()) {
             captured.add(mentions);
         }
-        // A subtask carries the static values that this task has changed. If they do not fit, it runs in this process.
-        long number = packed.length > QueuedTaskEntry.MAX_BYTES
-                ? 0
-                : link().requester().submit(packed);
-        return new PipeSubtask<>(this, bytes, number, lineage.id(), () -> captured.remove(mentions));
+        publisher.add(subtask);
+        return subtask;
     }
 
     /** Serializes a value for another task, and publishes the calling thread's changes to shared objects. */
-    <E extends Exception> byte[] send(ReferencedSharedObjects mentions, SharedHeap.Serialization<byte[], E> writing)
-            throws E {
+    <T, E extends Exception> T send(ReferencedSharedObjects mentions, SharedHeap.Serialization<T, E> writing) throws E {
         return mentions.writing(
                 () -> TaskHeaps.send(job.getMostSignificantBits(), job.getLeastSignificantBits(), writing));
     }

@@ -4,6 +4,7 @@ import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.common.StackTraces;
@@ -19,12 +20,13 @@ import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.TaskDataKey;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handle with which a parent task waits for a subtask. The waiting thread takes the subtask back from the space and
- * runs it itself, unless a worker is running it. If a worker is running it, the take blocks until that worker either
+ * The handle with which a parent task waits for a subtask. The waiting thread runs the subtask itself if it is not
+ * {@linkplain SubtaskPublisher published}, or if it can take the subtask back from the space. If a worker is running it, the take blocks until that worker either
  * loses the subtask's lease or atomically replaces the subtask with its result. If neither the subtask nor a result
  * exists, their leases have expired, and the subtask also runs locally. A wait therefore always ends, provided that the
  * running tasks end. These tasks in turn depend only on their own subtasks. Thread-safe.
@@ -33,11 +35,25 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
 
     private final PipeSpace space;
-    private final byte[] task;
-    private final long number;
-    private final long id;
+    private final Code code;
+    private final TaskLineage lineage;
     private final Runnable onFinished;
     private @Nullable Outcome outcome; // Guarded by this.
+
+    /** Guards the writes to the next fields, none of which changes once the subtask is awaited. */
+    private final Object publishing = new Object();
+
+    private volatile boolean isAwaited;
+    /** The subtask's number in the space, or 0 if it was not written to the space. */
+    private volatile long number;
+
+    private volatile int publishedBytes;
+    /** The reason why it is unknown whether the subtask was written to the space. */
+    private volatile @Nullable JobSpaceException uncertainty;
+
+    /** A serialized subtask, and the function that adds the static values that another process needs. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    record Code(byte[] task, UnaryOperator<byte[]> packer) {}
 
     /** Either the returned value or the thrown exception. */
     private record Outcome(@Nullable Object value, @Nullable Throwable thrown) {}
@@ -45,16 +61,58 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     /**
      * Creates the handle of a submitted subtask.
      *
-     * @param number the subtask's number in the space, or 0 if it was not written to the space
-     * @param id the subtask's ID in its marks
      * @param onFinished called when the outcome is available
      */
-    PipeSubtask(PipeSpace space, byte[] task, long number, long id, Runnable onFinished) {
-        this.id = id;
-        this.onFinished = onFinished;
+    PipeSubtask(PipeSpace space, Code code, TaskLineage lineage, Runnable onFinished) {
         this.space = space;
-        this.task = task;
-        this.number = number;
+        this.code = code;
+        this.lineage = lineage;
+        this.onFinished = onFinished;
+    }
+
+    /** Writes the subtask to the space, unless it is awaited or does not fit. */
+    void publish() {
+        synchronized (publishing) {
+            if (isAwaited) {
+                return;
+            }
+            byte[] packed = lineage.prependTo(code.packer().apply(code.task()));
+            publishedBytes = packed.length;
+            try {
+                number = packed.length > QueuedTaskEntry.MAX_BYTES
+                        ? 0
+                        : space.link().requester().submit(packed);
+            } catch (JobSpaceException e) {
+                uncertainty = e.happened() == Happened.NO ? null : e;
+                throw e;
+            }
+        }
+    }
+
+    /** Returns whether the subtask was written to the space, and its parent leaves it to other workers so far. */
+    boolean isOffered() {
+        return number != 0 && !isAwaited;
+    }
+
+    /** Asks the space whether the subtask still waits for a worker. The reply contains the whole subtask. */
+    boolean isQueued() {
+        return space.findOwn(MatchKind.READ, template()) != null;
+    }
+
+    int publishedBytes() {
+        return publishedBytes;
+    }
+
+    /** Prevents the subtask from being published, or waits until that is complete. */
+    private void stopPublishing() {
+        space.publisher().remove(this);
+        synchronized (publishing) {
+            isAwaited = true;
+        }
+        JobSpaceException failure = uncertainty;
+        if (failure != null) {
+            throw failure; // A worker may be running the subtask.
+        }
     }
 
     @Override
@@ -63,10 +121,11 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     public synchronized T get() throws ExecutionException {
         Outcome known = outcome;
         if (known == null) {
+            stopPublishing();
             boolean ranElsewhere = wasTakenByOther();
             known = ranElsewhere ? fromSpace() : runHere();
             outcome = known;
-            space.guard().onFinished(id, ranElsewhere);
+            space.guard().onFinished(lineage.id(), ranElsewhere);
             onFinished.run();
         }
         if (known.thrown() != null) {
@@ -140,10 +199,11 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     private Outcome runHere() {
         try {
             if (number != 0) {
-                space.guard().beforeRunning(id);
+                space.guard().beforeRunning(lineage.id());
             }
             TaskRequestChannel port = space.link().requester().port();
-            Object value = port.callSubtask((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
+            Object value =
+                    port.callSubtask((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(code.task(), port));
             Object copy = value == null
                     ? null
                     : object(

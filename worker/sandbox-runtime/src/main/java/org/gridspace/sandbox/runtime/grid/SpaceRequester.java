@@ -60,6 +60,13 @@ final class SpaceRequester {
         }
     }
 
+    /** Throws if the task has finished, as a request would. */
+    void requireRunning() {
+        if (port.isFinished()) {
+            throw taskEnded(Happened.NO);
+        }
+    }
+
     /** Sends the next bytes of a file. */
     void sendFile(long number, byte[] bytes, int length) {
         if (!sendUninterruptibly(() -> port.sendFile(number, bytes, length))) {

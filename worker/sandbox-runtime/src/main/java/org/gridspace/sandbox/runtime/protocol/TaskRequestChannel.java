@@ -50,6 +50,9 @@ public interface TaskRequestChannel {
         return false;
     }
 
+    /** Returns whether the task has finished, so that nothing more is sent. */
+    boolean isFinished();
+
     /** Returns a positive request number that has not been used before in this process. */
     long number();
 

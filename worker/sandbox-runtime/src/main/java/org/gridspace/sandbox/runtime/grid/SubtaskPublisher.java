@@ -1,0 +1,108 @@
+package org.gridspace.sandbox.runtime.grid;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.task.JobSpaceException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the subtasks of one task to the space, the oldest first, and only as fast as workers take them. It has a
+ * thread of its own while subtasks are waiting, because their parent may compute or block for any time. Thread-safe.
+ */
+final class SubtaskPublisher implements Runnable {
+    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(80);
+    /** Limits the reading of queued subtasks to 4 MB per second. */
+    private static final long PAUSE_NANOS_PER_BYTE = 250;
+
+    private static final int MAX_WINDOW = 1_024;
+
+    private final Set<PipeSubtask<?>> unpublished = new LinkedHashSet<>(); // Guarded by this, as is the next field.
+    private boolean isRunning;
+
+    /** The published subtasks that no worker is known to have taken. Confined to the thread, as are the next fields. */
+    private final Deque<PipeSubtask<?>> offered = new ArrayDeque<>();
+    /** The number of subtasks to keep on offer. */
+    private int window = 1;
+
+    private long pauseNanos = MIN_PAUSE_NANOS;
+
+    synchronized void add(PipeSubtask<?> subtask) {
+        if (!isRunning) {
+            DaemonThreads.start("gridspace-subtasks", this);
+            isRunning = true;
+        }
+        unpublished.add(subtask);
+    }
+
+    /** Forgets a subtask whose parent has asked for the result. */
+    synchronized void remove(PipeSubtask<?> subtask) {
+        unpublished.remove(subtask);
+    }
+
+    @Override
+    public void run() {
+        do {
+            Thread.interrupted(); // The job's code can interrupt any thread.
+            LockSupport.parkNanos(this, pauseNanos);
+        } while (!stopIfIdle() && publishRound());
+    }
+
+    private synchronized boolean stopIfIdle() {
+        isRunning = !unpublished.isEmpty();
+        return !isRunning;
+    }
+
+    private synchronized @Nullable PipeSubtask<?> takeOldest() {
+        Iterator<PipeSubtask<?>> all = unpublished.iterator();
+        if (!all.hasNext()) {
+            return null;
+        }
+        PipeSubtask<?> oldest = all.next();
+        all.remove();
+        return oldest;
+    }
+
+    /** Replaces the subtasks that are no longer on offer. Returns false if the task has ended. */
+    private boolean publishRound() {
+        try {
+            measureDemand();
+            while (offered.size() < window) {
+                PipeSubtask<?> oldest = takeOldest();
+                if (oldest == null) {
+                    break;
+                }
+                offered.add(oldest);
+                oldest.publish();
+            }
+            return true;
+        } catch (JobSpaceException e) { // The parent learns of a failure when it asks for the subtask's result.
+            pauseNanos = MAX_PAUSE_NANOS;
+            return e.reason() != JobSpaceException.Reason.TASK_ENDED;
+        }
+    }
+
+    /** Offers more and sooner if workers have taken everything, and less and later if the parent was faster. */
+    private void measureDemand() {
+        int before = offered.size();
+        boolean wasWasted = offered.removeIf(subtask -> !subtask.isOffered());
+        while (!offered.isEmpty() && !offered.element().isQueued()) {
+            offered.remove();
+        }
+        if (wasWasted) {
+            window = Math.max(1, window / 2);
+        } else if (offered.isEmpty() && before >= window) {
+            window = Math.min(MAX_WINDOW, 2 * window);
+        }
+        boolean isWanted = !wasWasted && (offered.size() < before || before == 0);
+        pauseNanos = Math.max(
+                isWanted ? MIN_PAUSE_NANOS : Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos),
+                offered.isEmpty() ? 0 : offered.element().publishedBytes() * PAUSE_NANOS_PER_BYTE);
+    }
+}
