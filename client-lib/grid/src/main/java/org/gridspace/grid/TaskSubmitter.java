@@ -3,7 +3,6 @@ package org.gridspace.grid;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.code.PackedTask;
@@ -42,11 +41,11 @@ final class TaskSubmitter {
     private final SpaceStateUse state;
     private final JobTasks tasks;
     private final @Nullable JobCache cache;
-    private final LongConsumer onFirstTask;
+    private final Runnable onFirstTask;
     private final TaskStatusReader statusReader;
     private final @Nullable FailureSaver failures;
 
-    /** @param onFirstTask gets the size of the job's inputs in bytes, just before the first task is sent */
+    /** @param onFirstTask runs just before the first task is sent */
     TaskSubmitter(
             JobContext context,
             CurrentConnection connection,
@@ -55,7 +54,7 @@ final class TaskSubmitter {
             SpaceStateUse state,
             JobTasks tasks,
             @Nullable JobCache cache,
-            LongConsumer onFirstTask) {
+            Runnable onFirstTask) {
         this.context = context;
         this.lifecycle = context.lifecycle();
         this.connection = connection;

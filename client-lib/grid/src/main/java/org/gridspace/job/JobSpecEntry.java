@@ -1,11 +1,9 @@
 package org.gridspace.job;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.gridspace.annotation.Internal;
-import org.gridspace.vocabulary.ChunkHash;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,19 +55,8 @@ public final class JobSpecEntry extends JobEntry {
     /** The code hash of the job's first task, from which a worker can tell whether it has the code. */
     public @Nullable String code;
 
-    /** The {@linkplain #fingerprint fingerprints} of the job's inputs, separated by commas. */
-    public @Nullable String inputs;
-
     /** Creates a template that matches every job. */
     public JobSpecEntry() {}
-
-    /**
-     * Returns a text by which a worker recognizes an input that it has. The input's own hash would allow anyone to
-     * download the input.
-     */
-    public static String fingerprint(String rootHash) {
-        return ChunkHash.of(rootHash.getBytes(StandardCharsets.UTF_8)).toString();
-    }
 
     /** Returns the text that the master signs. */
     public String statement() {

@@ -50,9 +50,6 @@ public class OfferEntry implements Entry {
     /** Whether the worker has the job's code. */
     public @Nullable Boolean hasCode;
 
-    /** The number of bytes of the job's inputs that the worker already has. */
-    public @Nullable Long inputBytes;
-
     /** The number of tasks that the worker has lost since it started. */
     public @Nullable Long lost;
 

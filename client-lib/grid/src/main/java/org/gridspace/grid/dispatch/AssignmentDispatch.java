@@ -86,11 +86,6 @@ final class AssignmentDispatch implements TaskDispatch {
         }
     }
 
-    /** Sets the total size of the job's inputs in bytes. */
-    void setInputBytes(long bytes) {
-        enqueue(() -> scheduler.selector().setInputBytes(bytes));
-    }
-
     @Override
     public void submit(TaskRunRequest order) {
         enqueue(() -> {

@@ -15,7 +15,6 @@ final class CandidateWorker {
     private static final long SHORT_MILLIS = 100;
     private static final int PREFETCH_PER_SLOT = 4;
     private static final double CODE_MILLIS = 500;
-    private static final double BYTES_PER_MILLI = 100_000;
 
     /** The number of repetitions of an offer that a worker may miss. */
     private static final int MISSED_OFFERS = 3;
@@ -134,16 +133,12 @@ final class CandidateWorker {
     }
 
     /**
-     * Returns the expected time in milliseconds until the result of one more task. It covers fetching code and inputs,
+     * Returns the expected time in milliseconds until the result of one more task. It covers fetching the code,
      * the tasks ahead and the task itself, and is increased for high load and for each task that the worker has lost.
      */
-    double expectedMillis(double averageMillis, long inputBytes) {
+    double expectedMillis(double averageMillis) {
         double before = (double) (assigned + bounded(offer.others, MAX_CAPACITY)) / capacity(1);
-        long held = offer.inputBytes == null ? 0 : Math.max(0, offer.inputBytes);
-        double fetching = done > 0
-                ? 0
-                : (Boolean.TRUE.equals(offer.hasCode) ? 0 : CODE_MILLIS)
-                        + Math.max(0, inputBytes - held) / BYTES_PER_MILLI;
+        double fetching = done > 0 || Boolean.TRUE.equals(offer.hasCode) ? 0 : CODE_MILLIS;
         double penalty = (1 + (recalled + bounded(offer.lost, 10)) / 10.0) * (reputation.isSuspect() ? 10 : 1);
         return (fetching + (1 + before) * (1 + millis(averageMillis)) * Math.max(1, bounded(offer.load, 400) / 100.0))
                 * penalty;
@@ -169,22 +164,19 @@ final class CandidateWorker {
     }
 
     /** Describes the factors that determine the worker's rank. */
-    String reasons(long inputBytes) {
+    String reasons() {
         var parts = new ArrayList<String>();
         parts.add(assigned + bounded(offer.others, MAX_CAPACITY) + " of " + capacity(1) + " slots in use");
         parts.add("load " + bounded(offer.load, 10_000) + " %");
         parts.add(done == 0 && offer.taskMillis == null ? "no tasks run yet" : Math.round(millis(0)) + " ms per task");
         parts.add(done > 0 || Boolean.TRUE.equals(offer.hasCode) ? "has the code" : "lacks the code");
-        if (inputBytes > 0) {
-            parts.add(offer.inputBytes != null && offer.inputBytes >= inputBytes ? "has the inputs" : "lacks inputs");
-        }
         parts.add("lost tasks: " + Math.max(recalled, bounded(offer.lost, Integer.MAX_VALUE)));
         return String.join(", ", parts);
     }
 
     /** Returns a human-readable line about the worker. */
-    String summary(long inputBytes) {
-        return this + ": results " + done + "; " + (isPresent ? reasons(inputBytes) : "no longer available");
+    String summary() {
+        return this + ": results " + done + "; " + (isPresent ? reasons() : "no longer available");
     }
 
     @Override

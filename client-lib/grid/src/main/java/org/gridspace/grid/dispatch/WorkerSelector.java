@@ -37,7 +37,6 @@ final class WorkerSelector {
     private final RankedWorkers idle = new RankedWorkers();
     private long admitted;
     private long checkedAtMillis;
-    private long inputBytes;
     private long results;
     private double averageMillis = UNKNOWN_MILLIS;
 
@@ -59,12 +58,6 @@ final class WorkerSelector {
         this.slotsEach = slotsEach;
         this.clock = clock;
         this.checkedAtMillis = clock.getAsLong();
-    }
-
-    /** Sets the total size of the job's inputs in bytes. */
-    void setInputBytes(long bytes) {
-        inputBytes = bytes;
-        rankAll();
     }
 
     /**
@@ -144,7 +137,7 @@ final class WorkerSelector {
 
     private void rank(CandidateWorker worker) {
         available.update(worker, worker.isAvailable(), 0);
-        free.update(worker, worker.hasCapacity(slotsEach), worker.expectedMillis(averageMillis, inputBytes));
+        free.update(worker, worker.hasCapacity(slotsEach), worker.expectedMillis(averageMillis));
         idle.update(worker, worker.isIdle(slotsEach), 0);
     }
 
@@ -161,7 +154,7 @@ final class WorkerSelector {
         String rank = free.size() == 1
                 ? "the only one that is free"
                 : "the fastest eligible one of " + free.size() + " free workers";
-        return best == null ? null : new Choice(best, rank + ": " + best.reasons(inputBytes));
+        return best == null ? null : new Choice(best, rank + ": " + best.reasons());
     }
 
     /** Leaves out the untrusted owner who has failed the task, while another owner's worker can run it or is running it. */
@@ -228,9 +221,7 @@ final class WorkerSelector {
     List<String> workerLines() {
         return workers.isEmpty()
                 ? List.of("no worker has offered to run tasks of this job")
-                : workers.values().stream()
-                        .map(each -> each.summary(inputBytes))
-                        .toList();
+                : workers.values().stream().map(CandidateWorker::summary).toList();
     }
 
     List<String> ownerLines() {

@@ -7,10 +7,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.code.BroadcastRegistry;
 import org.gridspace.code.CodeJar;
@@ -131,9 +129,9 @@ public final class JobEntryWriter {
     /**
      * Sends the job entry, inputs and code that must be in the space before the given task.
      *
-     * @param onBegun called with the total size of the inputs in bytes if this call has sent the job entry
+     * @param onBegun runs if this call has sent the job entry
      */
-    public void prepare(PackedTask task, LongConsumer onBegun) {
+    public void prepare(PackedTask task, Runnable onBegun) {
         synchronized (sendLock) {
             uploadedJars.register(task.code());
             if (spec == null) {
@@ -149,9 +147,9 @@ public final class JobEntryWriter {
                 }
                 List<InputEntry> stored = storeInputs();
                 createInputList(stored);
-                spec = jobEntry(task, stored);
+                spec = jobEntry(task);
                 writeJobEntries(spec);
-                onBegun.accept(stored.stream().mapToLong(InputEntry::length).sum());
+                onBegun.run();
             }
             writeCode(task.code());
             uploadedJars.classNames().addAll(task.libraryClasses());
@@ -304,7 +302,7 @@ public final class JobEntryWriter {
         return inputs.blobs().deletions();
     }
 
-    private JobSpecEntry jobEntry(PackedTask first, List<InputEntry> stored) {
+    private JobSpecEntry jobEntry(PackedTask first) {
         var entry = new JobSpecEntry();
         entry.job = job;
         entry.name = name;
@@ -321,9 +319,6 @@ public final class JobEntryWriter {
         if (scheduling.isGranted()) {
             entry.requestOffers(scheduling.needs());
             entry.code = first.code().sha256();
-            entry.inputs = stored.stream()
-                    .map(input -> JobSpecEntry.fingerprint(input.root()))
-                    .collect(Collectors.joining(","));
         }
         if (session.placement() == WorkerPlacement.STANDING) { // the program's own workers recognize the key
             entry.attestation = Owner.attest(session.client().credentials(), entry.statement());

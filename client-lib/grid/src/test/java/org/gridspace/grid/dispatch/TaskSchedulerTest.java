@@ -378,7 +378,7 @@ class TaskSchedulerTest {
     }
 
     @Test
-    void placement_amongAThousandWorkers_choosesTheOneWithTheInputs() {
+    void placement_amongAThousandWorkers_choosesTheOneWithTheCode() {
         start(
                 1,
                 0,
@@ -386,8 +386,7 @@ class TaskSchedulerTest {
                 false,
                 IntStream.range(0, 1_000).mapToObj(i -> "a" + i).toArray(String[]::new));
         WorkerOfferEntry near = offer("a777");
-        near.inputBytes = 1L << 30;
-        scheduler.selector().setInputBytes(1L << 30);
+        near.hasCode = true;
         scheduler.selector().updateOffers(List.of(near));
 
         submit(0);

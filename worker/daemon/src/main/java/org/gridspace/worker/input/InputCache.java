@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -141,11 +140,6 @@ public final class InputCache {
 
     InputDisk disk() {
         return disk;
-    }
-
-    /** Returns the total size of the cached inputs that have the given hexadecimal root hashes. */
-    public long bytesOf(Set<String> fingerprints) {
-        return store.bytesOf(fingerprints);
     }
 
     /**

@@ -15,13 +15,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import org.gridspace.client.chunk.BlobReference;
-import org.gridspace.job.JobSpecEntry;
 import org.gridspace.worker.input.CachedFiles.Stamp;
 import org.jspecify.annotations.Nullable;
 
@@ -102,17 +99,6 @@ final class InputStore {
         if (duplicate != null) {
             discard(duplicate);
         }
-    }
-
-    /** Returns the total size of the cached inputs that have the given hexadecimal root hashes. */
-    synchronized long bytesOf(Set<String> fingerprints) {
-        return all.values().stream()
-                .filter(input -> !input.isUnfinished && !input.key.isArchive())
-                .map(input -> input.key.content())
-                .filter(content -> fingerprints.contains(
-                        JobSpecEntry.fingerprint(content.root().toString())))
-                .mapToLong(BlobReference::length)
-                .sum();
     }
 
     /** Returns the file of an input that other workers may read, or null if there is none. */

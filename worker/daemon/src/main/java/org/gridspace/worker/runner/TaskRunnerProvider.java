@@ -2,7 +2,6 @@ package org.gridspace.worker.runner;
 
 import java.io.IOException;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -63,11 +62,6 @@ public interface TaskRunnerProvider extends AutoCloseable {
     /** Returns whether the jar with the given hash is available locally. */
     default boolean hasCode(String sha256) {
         return true;
-    }
-
-    /** Returns the total size of the locally available inputs that have one of the given fingerprints. */
-    default long bytesOf(Set<String> fingerprints) {
-        return 0;
     }
 
     /** Returns the number of sandbox processes, both idle and busy. */

@@ -4,7 +4,6 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -174,8 +173,6 @@ public final class OfferPublisher {
             entry.load = (int) (100 * Math.max(0, machine.getSystemLoadAverage()) / machine.getAvailableProcessors());
             entry.taskMillis = run == null ? null : run.taskMillis();
             entry.hasCode = runners.hasCode(String.valueOf(job.spec().code));
-            entry.inputBytes = runners.bytesOf(
-                    Set.copyOf(List.of(String.valueOf(job.spec().inputs).split(","))));
             entry.lost = counters.counts().lost();
             return entry;
         }

@@ -1,6 +1,5 @@
 package org.gridspace.sandbox.runtime;
 
-import java.util.function.UnaryOperator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.FieldReader;
 import org.gridspace.graph.FlatObjectSerializer;
