@@ -13,6 +13,7 @@ import org.gridspace.task.JobLock;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.Subtask;
+import org.gridspace.task.sync.GridCyclicBarrier;
 import org.gridspace.worker.system.SharedTasks.Count;
 import org.gridspace.worker.system.SharedTasks.Note;
 
@@ -135,6 +136,22 @@ public final class DividedTasks {
             Subtask<Long> one = JobSpace.current().submit(fib(n - 1, alone));
             Subtask<Long> two = JobSpace.current().submit(fib(n - 2, alone));
             return one.get() + two.get();
+        };
+    }
+
+    /** Submits subtasks that wait for each other, and returns the sum of their arrival indexes. */
+    static GridCallable<Integer> meeting(int parties) {
+        return () -> {
+            var barrier = new GridCyclicBarrier(parties);
+            List<Subtask<Integer>> all = new ArrayList<>();
+            for (int i = 0; i < parties; i++) {
+                all.add(JobSpace.current().submit(() -> barrier.await()));
+            }
+            int sum = 0;
+            for (Subtask<Integer> party : all) {
+                sum += party.get();
+            }
+            return sum;
         };
     }
 

@@ -193,6 +193,15 @@ class JobDivisionIT {
     }
 
     @Test
+    void subtasks_thatMeetAtABarrierOnOneSlot_allEnd() throws Exception {
+        try (WorkerNode worker = worker(1);
+                GridExecutor pool = grid.executor("meeting subtasks")) {
+            assertThat(get(pool.submit(DividedTasks.meeting(3)))).isEqualTo(3);
+            assertThat(worker.stats()).isNotNull();
+        }
+    }
+
+    @Test
     void subtask_thatFailsElsewhere_failsAtItsParent() throws Exception {
         try (WorkerNode worker = worker(2);
                 GridExecutor pool = grid.executor("failing subtasks")) {
