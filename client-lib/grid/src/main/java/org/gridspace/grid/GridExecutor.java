@@ -289,6 +289,21 @@ public interface GridExecutor extends ExecutorService, AutoCloseable {
     }
 
     /**
+     * Creates a value on a worker, where it stays until it is closed or this executor has terminated. Returns at once. If the
+     * factory throws, each call of the resident fails with that exception.
+     *
+     * @param <T> the type of the value
+     * @param factory creates the value; it is serialized now, like a task. After the loss of a worker it may run again,
+     *     and must then give the same value
+     * @return the handle through which this program calls the value
+     * @throws IllegalArgumentException if the factory cannot be serialized, or uses shared objects
+     * @throws IllegalStateException if the job has a quorum
+     * @throws RejectedExecutionException if the executor has been shut down
+     * @throws UnsupportedOperationException if it is called in a task
+     */
+    <T extends @Nullable Object> Resident<T> resident(GridCallable<T> factory);
+
+    /**
      * Shuts down the executor and waits until all tasks have finished. If the thread is interrupted while waiting, the
      * remaining tasks are cancelled. Afterwards the job's entries have been removed from the space, except for its
      * status and log, which are kept for a limited time.

@@ -80,6 +80,11 @@ final class PoolInTask extends AbstractExecutorService implements GridExecutor, 
     }
 
     @Override
+    public <T extends @Nullable Object> Resident<T> resident(GridCallable<T> factory) {
+        throw new UnsupportedOperationException("only the program can create residents, not a task");
+    }
+
+    @Override
     public <T extends @Nullable Object> GridFuture<T> submit(GridCallable<T> task) {
         return submit((Callable<T>) task);
     }

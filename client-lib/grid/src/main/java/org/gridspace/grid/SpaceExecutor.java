@@ -168,6 +168,22 @@ final class SpaceExecutor extends AbstractExecutorService
     }
 
     @Override
+    public <T extends @Nullable Object> Resident<T> resident(GridCallable<T> factory) {
+        return master.residents().create(Objects.requireNonNull(factory, "factory must not be null"), this::sendCall);
+    }
+
+    private <R extends @Nullable Object> ExecutorFuture<R> sendCall(
+            Object function, Consumer<ExecutorFuture<R>> submission) {
+        Callable<R> onlyRemote = () -> {
+            throw new IllegalStateException("a call of a resident runs only on the resident's worker");
+        };
+        var call = new ExecutorFuture<R>(onlyRemote, TaskFuture.programOf(function, creator), callbacks);
+        submission.accept(call);
+        callbacks.whileBusy(master::hasSingleTasks, name);
+        return call;
+    }
+
+    @Override
     public void execute(GridRunnable task) {
         execute((Runnable) task);
     }

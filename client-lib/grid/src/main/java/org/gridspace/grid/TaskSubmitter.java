@@ -3,12 +3,17 @@ package org.gridspace.grid;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.code.PackedTask;
+import org.gridspace.code.ResidentCode;
 import org.gridspace.grid.cache.JobCache;
 import org.gridspace.grid.connection.CurrentConnection;
 import org.gridspace.grid.connection.SpaceStateUse;
+import org.gridspace.grid.dispatch.DispatchedTask;
 import org.gridspace.grid.outcome.FailureSaver;
 import org.gridspace.grid.outcome.JobTasks;
 import org.gridspace.grid.outcome.TaskRecorder;
@@ -98,7 +103,7 @@ final class TaskSubmitter {
             CapturedValueStore captured = Objects.requireNonNull(last.get());
             TaskRecorder recorder =
                     miss == null && failures == null ? null : new TaskRecorder(cache, miss, failures, packed, captured);
-            send(future, packed, captured, mentions, recorder);
+            send(future, packed, captured, mentions, recorder, null);
             sent = true;
             if (miss != null) {
                 miss.onSent();
@@ -112,6 +117,46 @@ final class TaskSubmitter {
             if (!sent) {
                 release(last.get());
             }
+        }
+    }
+
+    /** A factory or call of a resident that counts as a task of the job. Its receiver must release the captured values. */
+    record Call(DispatchedTask task, PackedTask packed, QueuedTaskEntry entry, CapturedValueStore captured) {}
+
+    /** Like {@link #submit}, for a factory or call of a resident, which goes to a receiver instead of a queue. */
+    void submitCall(Object function, TaskFuture<?> future, ResidentCode.Widening widening, Consumer<Call> receiver) {
+        lifecycle.requireOpen();
+        packRequest(function, future, widening, (packed, captured) -> {
+            send(
+                    future,
+                    packed,
+                    captured,
+                    null,
+                    null,
+                    (task, entry) -> receiver.accept(new Call(task, packed, entry, captured)));
+            return packed;
+        });
+    }
+
+    /** Serializes a step of a resident for a function, which takes over its captured values unless it throws. */
+    <T> T packRequest(
+            Object body,
+            TaskFuture<?> future,
+            ResidentCode.Widening widening,
+            BiFunction<PackedTask, CapturedValueStore, T> then) {
+        CapturedValueStore captured = sender.captured(null);
+        try {
+            ReferencedSharedObjects mentions = SharedObjectUsageFlag.hasBegun() ? new ReferencedSharedObjects() : null;
+            PackedTask packed = Uploads.run(
+                    () -> heap.pack(future, mentions, _ -> sender.packStep(body, future, captured, widening)));
+            if (packed.usesSharedObjects() || mentions != null && !mentions.isEmpty()) {
+                throw new IllegalArgumentException("a resident cannot use shared objects or synchronizers;"
+                        + " pass values in its calls and their results instead");
+            }
+            return then.apply(packed, captured);
+        } catch (RuntimeException e) {
+            captured.release();
+            throw e;
         }
     }
 
@@ -144,12 +189,14 @@ final class TaskSubmitter {
         }));
     }
 
+    /** @param route unless null, gets the task in place of the job's dispatcher, and takes over its captured values */
     private void send(
             TaskFuture<?> future,
             PackedTask packed,
             CapturedValueStore captured,
             @Nullable ReferencedSharedObjects mentions,
-            @Nullable TaskRecorder recorder) {
+            @Nullable TaskRecorder recorder,
+            @Nullable BiConsumer<DispatchedTask, QueuedTaskEntry> route) {
         if (packed.bytes().length > QueuedTaskEntry.MAX_BYTES) {
             throw new IllegalArgumentException("the serialized task has " + packed.bytes().length
                     + " bytes; the limit is " + QueuedTaskEntry.MAX_BYTES
@@ -167,7 +214,7 @@ final class TaskSubmitter {
         context.grid().onCode().accept(packed.code(), future.loader());
 
         SubmittedTask submitted = lifecycle.admit(future);
-        submitted.retain(packed.code(), captured, mentions);
+        submitted.retain(packed.code(), route == null ? captured : sender.captured(null), mentions);
         boolean sent = false;
         try {
             QueuedTaskEntry entry = Uploads.run(() -> {
@@ -186,7 +233,12 @@ final class TaskSubmitter {
                 entry.task = TaskLineage.OF_BATCH.prependTo(packed.bytes());
             }
             var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
-            tasks.send(submitted, entry, captured.bodyBytes(), sharing, statusReader, recorder);
+            if (route == null) {
+                tasks.send(submitted, entry, captured.bodyBytes(), sharing, statusReader, recorder);
+            } else {
+                route.accept(
+                        tasks.track(submitted, entry, captured.bodyBytes(), sharing, statusReader, recorder), entry);
+            }
             sent = true;
         } finally {
             if (!sent) {

@@ -46,7 +46,7 @@ public final class JobSpecEntry extends JobEntry {
     /** The required heap size; see {@link JobNeeds#memoryBytes}. */
     public @Nullable Long memoryBytes;
 
-    /** The number of slots per task; see {@link JobNeeds#slots}. */
+    /** The number of slots per task; see {@link JobNeeds#slots}. Also set by {@link #requestOffersForResidents}. */
     public @Nullable Integer slots;
 
     /** The number of owners that must agree; see {@link JobNeeds#quorum}. */
@@ -69,6 +69,16 @@ public final class JobSpecEntry extends JobEntry {
         memoryBytes = needs.memoryBytes();
         slots = needs.slots();
         quorum = needs.quorum();
+    }
+
+    /** Requests offers for a job that has residents, and whose other tasks are not assigned. */
+    public void requestOffersForResidents() {
+        slots = 1;
+    }
+
+    /** Returns whether the job requests offers only for its residents. */
+    public boolean wantsOffersForResidents() {
+        return labels == null && slots != null && slots > 0;
     }
 
     /** Returns the job's requirements; empty if the job does not request offers or the fields are invalid. */

@@ -14,6 +14,7 @@ public abstract sealed class GridException extends RuntimeException
                 GridUnavailable,
                 PolicyDenied,
                 RequestDenied,
+                ResidentLost,
                 SessionLost,
                 TaskFailed,
                 TransactionEnded,

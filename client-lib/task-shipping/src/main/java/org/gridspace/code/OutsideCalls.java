@@ -27,6 +27,12 @@ final class OutsideCalls {
                     + "|java/sql/DriverManager\\.getConnection|java/sql/Driver\\.connect"
                     + "|javax/sql/\\w*DataSource\\.(get\\w*Connection|create\\w*ConnectionBuilder))\\(.*");
 
+    private static final Pattern CHANGES = Pattern.compile(
+            "(java/io/(FileOutputStream|FileWriter|RandomAccessFile)\\.<init>|java/io/File\\.(create|delete|mkdir|rename)\\w*"
+                    + "|java/nio/file/Files\\.(write|new(OutputStream|BufferedWriter|ByteChannel)|create|delete|copy|move)\\w*"
+                    + "|java/nio/channels/\\w*FileChannel\\.write|java/lang/(ProcessBuilder\\.start\\w*|Runtime\\.exec))\\(.*"
+                    + "|java/io/Print(Stream|Writer)\\.<init>\\(Ljava/(lang/String|io/File);.*");
+
     private final FieldReachability code;
     private final List<Class<?>> instantiated;
     private final Map<String, Set<String>> jdkTypes = new HashMap<>();
@@ -49,6 +55,14 @@ final class OutsideCalls {
         return code.calls().keySet().stream()
                 .flatMap(call -> jdkTypesOf(call).flatMap(type -> Stream.ofNullable(describe(call, type))))
                 .min(Comparator.naturalOrder());
+    }
+
+    /** Returns whether the code can change files, open connections or start programs. */
+    boolean hasEffects() {
+        return code.calls().keySet().stream()
+                .flatMap(call -> jdkTypesOf(call).map(type -> type + "." + call.name() + call.descriptor()))
+                .anyMatch(method -> CHANGES.matcher(method).matches()
+                        || CONNECTIONS.matcher(method).matches());
     }
 
     private static @Nullable String describe(Member call, String jdkType) {

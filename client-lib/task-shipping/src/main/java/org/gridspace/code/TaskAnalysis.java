@@ -65,6 +65,7 @@ final class TaskAnalysis {
     private final Set<String> warnings = new CopyOnWriteArraySet<>();
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
+    private @Nullable Boolean hasOutsideEffects;
     private @Nullable CodeJar jar;
 
     /** The jars of all jobs that run these tasks, by the job's files. Such jobs may take turns to submit. */
@@ -137,6 +138,14 @@ final class TaskAnalysis {
 
     TaskEnvironment environment() {
         return environment;
+    }
+
+    /** See {@link OutsideCalls#hasEffects}. */
+    synchronized boolean hasOutsideEffects() {
+        if (hasOutsideEffects == null) {
+            hasOutsideEffects = new OutsideCalls(reachability()).hasEffects();
+        }
+        return hasOutsideEffects;
     }
 
     UsedFields usedFields() {

@@ -44,7 +44,7 @@ public final class TaskPacker {
 
     private final TaskClassWeaver shared = new TaskClassWeaver();
     private final Map<TaskClasses, TaskAnalysis> kinds = newLruMap(); // Synchronized map.
-    private final Map<Class<?>, LastTask> last = newLruMap(); // Synchronized map.
+    private final Map<Object, LastTask> last = newLruMap(); // Synchronized map.
     private final boolean areWorkersLocal;
 
     /**
@@ -110,7 +110,7 @@ public final class TaskPacker {
             Object task, Class<?> program, JobFiles job, BlobStore blobs, ToLongFunction<Object> streams) {
         LastTask previous = last.get(program);
         PackedTask packed = previous == null ? null : packFlat(task, program, job, previous);
-        return packed == null ? packGraph(task, program, job, blobs, streams, previous) : packed;
+        return packed == null ? packGraph(task, program, job, blobs, streams, null) : packed;
     }
 
     /** Serializes a task whose classes are known to be those of the previous task, or returns null. */
@@ -141,14 +141,17 @@ public final class TaskPacker {
                 kind::outline);
     }
 
-    private PackedTask packGraph(
+    /** Like {@link #pack}, with a widening that adds the classes of residents, or with null for an ordinary task. */
+    public PackedTask packGraph(
             Object task,
             Class<?> program,
             JobFiles job,
             BlobStore blobs,
             ToLongFunction<Object> streams,
-            @Nullable LastTask previous) {
+            ResidentCode.@Nullable Widening widening) {
         ObjectGraph.requireSupported();
+        Object key = widening == null ? program : widening.key();
+        LastTask previous = last.get(key);
         ClassShippingRules rules = ClassShippingRules.forTaskClass(program);
         Object function = MapBatch.functionOf(task);
         FunctionTree functions = FunctionTree.of(task);
@@ -168,7 +171,9 @@ public final class TaskPacker {
                 return new TaskBody(task, root, () -> taskHooks(kind, function, rules, blobs), selection, blobs);
             });
             TaskWriteHooks graph = body.hooks();
-            TaskClasses all = graph.classes().and(values.classes());
+            TaskClasses own =
+                    widening == null ? graph.classes() : widening.function().apply(graph.classes());
+            TaskClasses all = own.and(values.classes());
             next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
             if (next == kind && !kind.unsentFields().check(graph.libraryClasses(), rules) && labels != null) {
                 kind.warnings().forEach(DifferenceWarnings::report);
@@ -176,13 +181,8 @@ public final class TaskPacker {
                     boolean mayBeFlat = !isWatched
                             && values.others().length == 0
                             && (graph.functionMethod() != null || all.needed().contains(task.getClass()));
-                    last.put(
-                            program,
-                            new LastTask(
-                                    kind,
-                                    mayBeFlat ? FlatObjectSerializer.of(task) : null,
-                                    values.classes(),
-                                    graph.libraryClasses()));
+                    FlatObjectSerializer flat = mayBeFlat ? FlatObjectSerializer.of(task) : null;
+                    last.put(key, new LastTask(kind, flat, values.classes(), graph.libraryClasses()));
                 }
                 TaskEnvironment.Snapshot settings =
                         kind.environment().current(program, job.listedProperties(), areWorkersLocal);

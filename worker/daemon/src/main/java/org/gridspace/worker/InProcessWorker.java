@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.common.MachineName;
@@ -60,7 +61,11 @@ public final class InProcessWorker implements AutoCloseable {
      * @param runners creates a runner for each task, and gets the action that returns the task to its queue
      */
     public static InProcessWorker start(
-            String name, RemoteSpace space, int slots, BiFunction<QueuedTaskEntry, Runnable, TaskRunner> runners) {
+            String name,
+            RemoteSpace space,
+            int slots,
+            BiFunction<QueuedTaskEntry, Runnable, TaskRunner> runners,
+            Consumer<UUID> onJobOver) {
         // No prefetching: a task that is cancelled before its turn must not touch the program's static fields.
         TaskQueue taskQueue = WorkerCore.taskQueue(slots, slots + WorkerLimits.MAX_EXTRA_TASKS, false);
         Map<String, String> has = Map.of(
@@ -74,7 +79,7 @@ public final class InProcessWorker implements AutoCloseable {
                 name, has, TaskLeasePolicy.of(TASK_LEASE.toMillis()), new UsageLedger(Map.of()));
         FaultHandler faults = FaultHandler.create(name, taskQueue, new CrashJournal(null, "", name), () -> {});
         var core = new WorkerCore(
-                worker, taskQueue, new InProcessRunners(runners), faults, WorkerCore.newBlockingExecutor());
+                worker, taskQueue, new InProcessRunners(runners, onJobOver), faults, WorkerCore.newBlockingExecutor());
         core.begin();
         core.serve(List.of(space), List.of(new CurrentJdk(TaskAdmissionPolicy.ofAll())));
         return new InProcessWorker(core, describe(name, has));
@@ -96,7 +101,13 @@ public final class InProcessWorker implements AutoCloseable {
         return info;
     }
 
-    record InProcessRunners(BiFunction<QueuedTaskEntry, Runnable, TaskRunner> runners) implements TaskRunnerProvider {
+    record InProcessRunners(BiFunction<QueuedTaskEntry, Runnable, TaskRunner> runners, Consumer<UUID> onJobOver)
+            implements TaskRunnerProvider {
+        @Override
+        public void end(ActiveJob job) {
+            onJobOver.accept(job.id());
+        }
+
         @Override
         public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job) {
             task.watchForCancellation(client); // from the start, as in a thread pool

@@ -17,6 +17,7 @@ public final class FaultyRoute implements AutoCloseable {
     private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytesLeft = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong forwardedBytes = new AtomicLong();
     private volatile State state = State.OPEN;
 
     public enum State {
@@ -34,6 +35,11 @@ public final class FaultyRoute implements AutoCloseable {
 
     public SpaceAddress address() {
         return new SpaceAddress(target.host(), listening.getLocalPort(), target.spaceId(), target.name());
+    }
+
+    /** Returns the number of bytes that have passed in both directions. */
+    public long forwardedBytes() {
+        return forwardedBytes.get();
     }
 
     public void set(State next) {
@@ -72,6 +78,7 @@ public final class FaultyRoute implements AutoCloseable {
                 if (isFromSpace && bytesLeft.addAndGet(-count) < 0) {
                     set(State.REFUSING);
                 } else if (state == State.OPEN) {
+                    forwardedBytes.addAndGet(count);
                     to.getOutputStream().write(bytes, 0, count);
                 }
             }

@@ -195,7 +195,8 @@ class RenewedLeaseTest {
         var core = new WorkerCore(
                 new WorkerCore.Identity("w", Map.of("slots", "3"), policy, new UsageLedger(Map.of())),
                 taskQueue,
-                new InProcessWorker.InProcessRunners((task, giveBack) -> new EndlessRunner(new CompletableFuture<>())),
+                new InProcessWorker.InProcessRunners(
+                        (task, giveBack) -> new EndlessRunner(new CompletableFuture<>()), job -> {}),
                 FaultHandler.create("w", taskQueue, new CrashJournal(null, "", "w"), () -> {}),
                 WorkerCore.newBlockingExecutor());
         opened.push(core::close);

@@ -127,7 +127,8 @@ class RequestsPerTaskTest {
             space = new RemoteSpace(server.address());
             master = HostedGrid.around(space, (code, loader) -> {});
             for (int i = 0; i < size; i++) {
-                workers.add(InProcessWorker.start("worker-" + i, space, 1, (task, giveBack) -> new ReturnsOne()));
+                workers.add(InProcessWorker.start(
+                        "worker-" + i, space, 1, (task, giveBack) -> new ReturnsOne(), job -> {}));
             }
             await().atMost(PATIENCE).until(() -> sessions(RequestsPerTaskTest::isWaitingTake) == size);
         }

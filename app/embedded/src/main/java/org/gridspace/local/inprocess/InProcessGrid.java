@@ -36,7 +36,7 @@ public final class InProcessGrid extends ForwardingGrid {
         this.threads = threads;
         this.console = console;
 
-        this.worker = InProcessWorker.start(NAME, space.space(), slots, threads::runnerFor);
+        this.worker = InProcessWorker.start(NAME, space.space(), slots, threads::runnerFor, threads::dropResidents);
     }
 
     /** Starts an in-process grid. */

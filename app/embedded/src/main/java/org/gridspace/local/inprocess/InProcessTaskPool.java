@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +26,7 @@ import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.PerProcessValueCache;
+import org.gridspace.travel.value.ResidentCopies;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     private final Map<ClassLoader, PerProcessValueCache> processValues = new ConcurrentHashMap<>();
     private final ThreadLocal<Map<ClassLoader, LargeValueCopyCache>> storedCopies =
             ThreadLocal.withInitial(HashMap::new);
+    private final Map<UUID, ResidentCopies> residents = new ConcurrentHashMap<>();
     private final PipeSpaceFactory spaces = new PipeSpaceFactory();
     private final AtomicInteger number = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool(
@@ -117,6 +120,16 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
                                 processValues(loader)));
     }
 
+    ResidentCopies residents(UUID job, ClassLoader program) {
+        PerProcessValueCache values = processValues(program);
+        return residents.computeIfAbsent(
+                job, _ -> new ResidentCopies(values, TaskObjectCodec.ofStates(program, values)));
+    }
+
+    void dropResidents(UUID job) {
+        residents.remove(job);
+    }
+
     PipeSpaceFactory spaces() {
         return spaces;
     }
@@ -141,6 +154,7 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     public void close() {
         threads.shutdown();
         processValues.clear();
+        residents.clear();
         LargeResult.discardAll(this);
     }
 }

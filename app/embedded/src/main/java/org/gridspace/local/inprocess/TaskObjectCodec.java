@@ -3,14 +3,17 @@ package org.gridspace.local.inprocess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
+import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.TaskEnvelope;
@@ -19,6 +22,7 @@ import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.travel.value.ProcessValue;
+import org.gridspace.travel.value.ResidentCopies;
 import org.gridspace.travel.value.StoredPart;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +101,22 @@ final class TaskObjectCodec {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             return generators.readShared(in, program, values);
         }
+    }
+
+    /** Returns the codec for the saved states of residents. */
+    static ResidentCopies.StateCodec ofStates(ClassLoader program, PerProcessValueCache values) {
+        return new ResidentCopies.StateCodec() {
+            @Override
+            public void write(@Nullable Object state, OutputStream to) throws IOException {
+                ObjectGraph.write(state, to, state == null ? WriteHooks.PLAIN : TaskOutcomeSerializer.hooksOf(state));
+            }
+
+            @Override
+            public @Nullable Object read(InputStream from, long length, boolean isTrusted)
+                    throws IOException, ClassNotFoundException {
+                return ObjectGraph.read(from, length, program, values);
+            }
+        };
     }
 
     /** Deserializes a shared value, a subtask or the result of a subtask. */

@@ -23,6 +23,7 @@ import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.TaskHeaps;
+import org.gridspace.travel.ResidentStep;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.batch.BatchHost;
@@ -30,6 +31,7 @@ import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.MutationDetector;
+import org.gridspace.travel.value.ResidentCopies;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -46,6 +48,7 @@ final class ThreadTaskRunner implements TaskRunner {
     private final boolean allowsLocalChanges;
     private final @Nullable FaultPlan faults;
     private final Runnable giveBack;
+    private final @Nullable ResidentStep step;
     private final BlockingQueue<InProcessTaskChannel.Message> messages = new LinkedBlockingQueue<>();
     private final AtomicInteger position = new AtomicInteger();
     private @Nullable Thread thread; // this field and the next are guarded by this
@@ -74,12 +77,14 @@ final class ThreadTaskRunner implements TaskRunner {
         this.giveBack = giveBack;
         this.threads = threads;
         this.entry = entry;
+        this.step = ResidentStep.of(entry.task);
         this.program = program.loader();
         this.allowsLocalChanges = program.allowsLocalChanges();
     }
 
     @Override
-    public TaskReply run(byte[] task, TaskRequestHandler worker) throws InterruptedException {
+    public TaskReply run(byte[] whole, TaskRequestHandler worker) throws InterruptedException {
+        byte[] task = step == null ? whole : step.removeFrom(whole);
         TaskLineage lineage = TaskLineage.of(task);
         var port = new InProcessTaskChannel(
                 worker,
@@ -176,17 +181,28 @@ final class ThreadTaskRunner implements TaskRunner {
         MutationDetector mutations = allowsLocalChanges ? null : new MutationDetector(threads.scope(program), stored);
         port.processValues().beginTask();
         try {
-            body = read(task, port, generators, mutations);
+            if (step != null) {
+                residents().begin(step);
+            }
+            boolean ownsValues = step != null && step.ownsValues();
+            body = read(task, port, generators, ownsValues ? null : mutations);
+            if (ownsValues) {
+                stored.giveAway();
+            }
             if (mutations != null) {
                 mutations.start();
             }
+        } catch (ResidentCopies.MissingCopyException e) {
+            return failureReply(e, null);
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
             return new TaskReply.NotLoadable(String.valueOf(e.getMessage()), e.toString());
         }
         try {
             loseIfPlanned(Point.BEFORE_HANDLER, body);
             Object value = null;
-            if (body instanceof MapBatch batch) {
+            if (step != null) {
+                value = residents().run(step, body);
+            } else if (body instanceof MapBatch batch) {
                 IntConsumer beforeElement = faults == null
                         ? index -> {}
                         : guarded(faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies(), null)));
@@ -209,6 +225,10 @@ final class ThreadTaskRunner implements TaskRunner {
         } catch (Throwable thrown) {
             return replyFor(thrown, body);
         }
+    }
+
+    private ResidentCopies residents() {
+        return threads.residents(Objects.requireNonNull(entry.job), program);
     }
 
     private TaskReply replyFor(Throwable thrown, @Nullable Object body) {

@@ -35,7 +35,8 @@ final class SimulatedGrid extends ForwardingGrid {
                 "simulated",
                 new RemoteSpace(server.address()),
                 ProgramGenerator.SLOTS,
-                (task, giveBack) -> runner(task.number == null ? 0 : task.number));
+                (task, giveBack) -> runner(task.number == null ? 0 : task.number),
+                job -> {});
     }
 
     static SimulatedGrid start() throws IOException {

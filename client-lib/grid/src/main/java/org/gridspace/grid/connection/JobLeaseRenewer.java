@@ -105,6 +105,13 @@ final class JobLeaseRenewer {
         }
     }
 
+    /** Cancels a lease if it is being renewed. */
+    void cancel(@Nullable SpaceLease lease) {
+        if (lease != null && jobEntryLeases.removeIf(entry -> entry.lease == lease)) {
+            lease.cancelAsync();
+        }
+    }
+
     private void tick() {
         DualClockTime now = DualClockTime.now();
         // All entries are renewed together, so that none of them expires before the job's entry.

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -49,12 +50,14 @@ final class AssignmentDispatch implements TaskDispatch {
 
     /**
      * @param links returns the current link to the space, or null during an outage
+     * @param alsoTo gets the offers that this dispatch takes
      * @param schedulerFactory creates the scheduler from an executor that runs actions under this object's lock
      */
     AssignmentDispatch(
             Supplier<@Nullable SpaceLink> links,
             UUID job,
             String name,
+            Consumer<List<WorkerOfferEntry>> alsoTo,
             Function<Executor, TaskScheduler> schedulerFactory) {
         this.links = links;
         this.job = job;
@@ -62,7 +65,7 @@ final class AssignmentDispatch implements TaskDispatch {
                 1, DaemonThreads.named("gridspace-assignments-" + name), new ThreadPoolExecutor.DiscardPolicy());
         this.scheduler = schedulerFactory.apply(this::enqueue);
         this.offers = new OfferCollector(
-                links, job, this::onOffers, this::enqueue, step -> schedule(OFFER_PAUSE_MILLIS, step));
+                links, job, alsoTo.andThen(this::onOffers), this::enqueue, step -> schedule(OFFER_PAUSE_MILLIS, step));
     }
 
     private void enqueue(Runnable step) {
@@ -111,6 +114,11 @@ final class AssignmentDispatch implements TaskDispatch {
         if (mayAssign) {
             scheduler.reconsider();
         }
+    }
+
+    @Override
+    public void onOffersForResidents(List<WorkerOfferEntry> arrived) {
+        enqueue(() -> onOffers(arrived));
     }
 
     private void onOffers(List<WorkerOfferEntry> arrived) {

@@ -90,6 +90,10 @@ final class CandidateWorker {
         return isPresent && !reputation.isExcluded();
     }
 
+    int slots() {
+        return bounded(offer.slots, MAX_CAPACITY);
+    }
+
     boolean supportsJava(int java) {
         return bounded(offer.java, MAX_CAPACITY) >= java;
     }

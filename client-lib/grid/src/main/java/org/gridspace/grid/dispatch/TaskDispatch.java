@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ interface TaskDispatch {
      * @param attempt the only attempt to replace, or null for any
      */
     default void requeueUnbatched(int number, @Nullable Long attempt) {}
+
+    /** Accepts offers that the job's {@link ResidentDispatch} has taken. Does not block. */
+    default void onOffersForResidents(List<WorkerOfferEntry> arrived) {}
 
     /** Called at least once per second. Does not block. */
     default void tick() {}

@@ -79,6 +79,12 @@ final class TaskSupervisor {
 
     /** Runs a task. May block. */
     void submit(DispatchedTask task) {
+        watchDeadline(task);
+        dispatch.submit(new TaskRunRequest(task));
+    }
+
+    /** Fails a task if it misses the job's deadline. */
+    void watchDeadline(DispatchedTask task) {
         if (batchDeadlines != null && task.isOfMapping()) {
             batchDeadlines.add(task, clock.getAsLong());
         } else if (scheduling.deadline() != null) {
@@ -86,7 +92,6 @@ final class TaskSupervisor {
                 submittedAtMillis.put(task, clock.getAsLong());
             }
         }
-        dispatch.submit(new TaskRunRequest(task));
     }
 
     /** Forgets a task that has ended in any way, and stops its remaining attempts. */

@@ -115,6 +115,11 @@ final class WorkerSelector {
         }
     }
 
+    /** Returns a live view of the workers whose offers hold. */
+    Set<CandidateWorker> present() {
+        return present;
+    }
+
     /** Ends all offers. */
     void endOffers() {
         List.copyOf(present).forEach(this::endOffer);

@@ -12,9 +12,11 @@ import java.util.function.ToLongFunction;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.code.BroadcastRegistry;
 import org.gridspace.code.CodeJar;
+import org.gridspace.code.GeneratorUse;
 import org.gridspace.code.JobFiles;
 import org.gridspace.code.LargeValueRegistry;
 import org.gridspace.code.PackedTask;
+import org.gridspace.code.ResidentCode;
 import org.gridspace.code.SharedValues;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.graph.DifferenceWarnings;
@@ -87,6 +89,9 @@ public final class JobEntryWriter {
 
     @GuardedBy("sendLock")
     private boolean hasWarnedOfProxy;
+
+    @GuardedBy("sendLock")
+    private boolean hasResidents;
 
     @GuardedBy("sendLock")
     private List<CodeEntry> inputList = List.of();
@@ -163,6 +168,16 @@ public final class JobEntryWriter {
         }
     }
 
+    /** Makes the job's entry ask workers for offers, and replaces the entry if it has been sent without that request. */
+    public void requestOffersForResidents() {
+        synchronized (sendLock) {
+            hasResidents = !options.scheduling().isGranted();
+            if (spec != null) {
+                writeJobEntries(spec);
+            }
+        }
+    }
+
     private List<InputEntry> storeInputs() {
         synchronized (sendLock) {
             if (storedInputs == null) {
@@ -228,7 +243,10 @@ public final class JobEntryWriter {
     @SuppressWarnings("GuardedBy") // the lambda runs at once, under the lock
     private void writeJobEntries(JobSpecEntry entry) {
         JobConnection to = connection.get();
-        to.write("job", () -> List.of(entry));
+        if (hasResidents) {
+            entry.requestOffersForResidents();
+        }
+        to.write(hasResidents ? "job with residents" : "job", () -> List.of(entry));
         to.write("inputs", () -> inputList);
         if (options.sendsOutput()) {
             to.write("output", () -> List.of(ControlEntry.sendOutput(job)));
@@ -252,6 +270,14 @@ public final class JobEntryWriter {
     public PackedTask pack(
             Object task, TaskFuture<?> future, CapturedValueStore captured, ToLongFunction<Object> streams) {
         return whileSending(() -> session.packer().pack(task, future.program(), resources(future), captured, streams));
+    }
+
+    /** Serializes a step of a resident. */
+    public PackedTask packStep(
+            Object task, TaskFuture<?> future, CapturedValueStore captured, ResidentCode.Widening widening) {
+        ToLongFunction<Object> streams = new GeneratorUse()::streamOfTask;
+        return whileSending(() ->
+                session.packer().packGraph(task, future.program(), resources(future), captured, streams, widening));
     }
 
     /** Returns the job's resources and the list of the program's class path. */

@@ -131,6 +131,13 @@ public final class LargeValueCopyCache {
         }
     }
 
+    /** Leaves the running task's copies to a resident, so that no other task gets them and nothing compares them. */
+    public synchronized void giveAway() {
+        kept.keySet().removeAll(inUse.keySet());
+        inUse.clear();
+        resolved.clear();
+    }
+
     /** Returns whether the running task uses any stored value. */
     public synchronized boolean areInUse() {
         return !inUse.isEmpty();

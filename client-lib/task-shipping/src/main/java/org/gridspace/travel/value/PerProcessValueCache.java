@@ -178,6 +178,12 @@ public final class PerProcessValueCache implements ReadHooks {
         return !used().isEmpty();
     }
 
+    /** See {@link Reader#snapshot}. */
+    @Nullable
+    GraphSnapshot snapshot(@Nullable Object value) {
+        return reader.snapshot(value);
+    }
+
     Set<Entry> used() {
         return used.get();
     }

@@ -40,7 +40,7 @@ final class JobProfile {
                 .orElse("");
         trusted = trustedOwners(owner, Objects.requireNonNullElse(spec.trustedOwners, ""));
         isForTrustedWorkersOnly = FieldValues.isTrue(job.entry(), "trustedWorkersOnly");
-        offered = spec.needs().orElse(null);
+        offered = spec.needs().orElse(spec.wantsOffersForResidents() ? JobNeeds.NONE : null);
     }
 
     private static JobSpecEntry decode(Row entry) {

@@ -39,6 +39,7 @@ public final class ActiveJob {
     private final Set<String> refusedJars = ConcurrentHashMap.newKeySet();
     private volatile boolean over;
     private volatile boolean isKeptWhileIdle;
+    private volatile boolean hasResidents;
     private volatile int ownSlots;
     private volatile long taskNanos = -1;
     private volatile long usedAtNanos = System.nanoTime();
@@ -161,8 +162,17 @@ public final class ActiveJob {
         isKeptWhileIdle = true;
     }
 
+    /** Keeps the job, its processes and the connection to its space until the job ends. */
+    public void keepForResidents() {
+        hasResidents = true;
+    }
+
+    public boolean hasResidents() {
+        return hasResidents;
+    }
+
     public boolean isIdle(long now, long nanos) {
-        return !isKeptWhileIdle && now - usedAtNanos >= nanos;
+        return !isKeptWhileIdle && !hasResidents && now - usedAtNanos >= nanos;
     }
 
     /** Returns whether to check now that the job is still alive. The intervals double while the job has no task here. */

@@ -48,6 +48,11 @@ public final class ActiveJobRegistry {
         return jobs.get(id);
     }
 
+    /** Returns whether this worker may hold residents of a job. */
+    public boolean hasResidents() {
+        return jobs.values().stream().anyMatch(ActiveJob::hasResidents);
+    }
+
     /** Returns the job if it is alive. Reads the job's entry from the space on first use. */
     public Optional<ActiveJob> find(UUID id) throws InterruptedException, TimeoutException, ExecutionException {
         ActiveJob known = jobs.get(id);

@@ -14,6 +14,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry.Kind;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.travel.ResidentStep;
 import org.gridspace.worker.job.TaskOutcomeCounters;
 import org.gridspace.worker.job.TaskTrust;
 import org.gridspace.worker.result.FaultReporter;
@@ -76,9 +77,10 @@ public final class BatchProgress implements AttemptTimer.FinishedTasks {
     /** Returns the first task without a value, as an entry of its own. */
     QueuedTaskEntry current() {
         QueuedTaskEntry entry = batch.withoutTask();
-        entry.number = Objects.requireNonNull(batch.number) + values.size();
         entry.queue = batch.queue;
         entry.task = tasks.get(values.size());
+        ResidentStep step = ResidentStep.of(entry.task);
+        entry.number = step == null ? Objects.requireNonNull(batch.number) + values.size() : step.task();
         return entry;
     }
 

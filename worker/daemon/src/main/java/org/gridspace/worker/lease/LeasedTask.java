@@ -19,6 +19,7 @@ import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.travel.ResidentStep;
 import org.gridspace.worker.job.JobDescriptor;
 import org.gridspace.worker.job.OutputForwarder;
 import org.gridspace.worker.job.TaskJdk;
@@ -96,6 +97,11 @@ public final class LeasedTask {
 
     public QueuedTaskEntry entry() {
         return entry;
+    }
+
+    /** Returns the step of a resident that the current task is, or null. Only a master sends steps. */
+    public @Nullable ResidentStep residentStep() {
+        return entry.subtask == null ? ResidentStep.of(entry.task) : null;
     }
 
     public AttemptTimer timer() {

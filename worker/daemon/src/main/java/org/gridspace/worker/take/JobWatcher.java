@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -170,6 +171,9 @@ public final class JobWatcher {
             // A plain entry was stored by a master up to feature level 3, whose tasks no worker runs.
             if (entry instanceof JobSpecEntry spec && spec.job != null && there.add(spec.job)) {
                 jobs.computeIfAbsent(spec.job, id -> watch(id, spec));
+            }
+            if (entry instanceof JobSpecEntry spec && spec.job != null && spec.wantsOffersForResidents()) {
+                Objects.requireNonNull(jobs.get(spec.job)).offerToResidents(); // the job may have begun without them
             }
         }
         jobs.forEach((id, job) -> {

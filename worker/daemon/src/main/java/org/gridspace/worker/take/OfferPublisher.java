@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes offers: entries that tell a job's master that this worker is available. Only jobs whose masters assign
- * tasks to specific workers ask for offers. A master takes each offer and remembers it. Thread-safe.
+ * tasks to specific workers, or that have residents, ask for offers. A master takes each offer and remembers it. Thread-safe.
  */
 public final class OfferPublisher {
     private static final long LEASE_MILLIS = 3_000;
@@ -58,9 +58,8 @@ public final class OfferPublisher {
      * @param javas the worker's Java installations, oldest first
      */
     Offer to(JobDescriptor job, SpaceTaskFeed feed, SpaceClient client, List<TaskJdk> javas) {
-        JobNeeds needs = job.needs();
-        boolean fits = needs != null
-                && needs.lackOf(JobNeeds.forJob(attributes, job.isOwn())).isEmpty()
+        JobNeeds needs = Objects.requireNonNullElse(job.needs(), JobNeeds.NONE);
+        boolean fits = needs.lackOf(JobNeeds.forJob(attributes, job.isOwn())).isEmpty()
                 && (!job.isForTrustedWorkersOnly() || job.trustsThisWorker());
         return new Offer(
                 job,

@@ -97,7 +97,9 @@ public final class SpaceFeeds {
 
     private Activity activity(SpaceTaskFeed feed, Activity ofTasks) {
         boolean hasBeenUsed = feed.hasBeenUsed();
-        if (ofTasks != Activity.IDLE) {
+        if (feed.jobs().hasResidents()) {
+            return Activity.BLOCKED;
+        } else if (ofTasks != Activity.IDLE) {
             return ofTasks;
         } else if (feed.mayConnectSoon()) {
             return Activity.CONNECTING;

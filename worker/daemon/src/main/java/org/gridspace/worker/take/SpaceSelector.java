@@ -51,7 +51,7 @@ final class SpaceSelector {
         POSTPONED,
         /** The worker has held a task, or has something left to write. */
         WORKING,
-        /** The worker holds a task that waits for other tasks, which it may have to run itself. */
+        /** The worker holds residents, or a task that waits for other tasks, which it may have to run itself. */
         BLOCKED
     }
 

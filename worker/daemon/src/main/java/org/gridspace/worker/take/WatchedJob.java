@@ -36,6 +36,7 @@ final class WatchedJob {
     private OfferPublisher.@Nullable Offer offer;
     private @Nullable CompletableFuture<Optional<JobKey>> key;
     private boolean isActive;
+    private boolean hasResidents;
 
     /** @param requestUpdate makes the watcher call {@link #update} soon; does not block */
     WatchedJob(
@@ -58,7 +59,7 @@ final class WatchedJob {
         if (shared.reporter().knowsCrashOf(job.id())) {
             key().ifPresent(known -> shared.reporter().reportCrashes(client, job, known));
         }
-        if (job.needs() != null && offer == null) {
+        if ((job.needs() != null || hasResidents) && offer == null) {
             offer = shared.offers().to(job, feed, client, javas);
         }
         OfferPublisher.Offer published = offer;
@@ -78,6 +79,11 @@ final class WatchedJob {
 
     private boolean mayHaveAssignedTasks(OfferPublisher.Offer published) {
         return sources.getOrDefault(published.queue(), List.of()).stream().anyMatch(JobTaskSource::mayHaveTasks);
+    }
+
+    /** Makes the next {@link #update} publish an offer, even if the job assigns no other tasks. */
+    void offerToResidents() {
+        hasResidents = true;
     }
 
     /** Returns whether this worker has an offer to the job. */
@@ -102,7 +108,10 @@ final class WatchedJob {
     private Set<String> queues(boolean isShared) {
         Set<String> queues = new HashSet<>();
         if (offer != null) {
-            queues.addAll(List.of(offer.queue(), TaskQueues.OFFERED));
+            queues.add(offer.queue());
+        }
+        if (job.needs() != null) {
+            queues.add(TaskQueues.OFFERED);
         } else if (isShared) {
             queues.add(TaskQueues.OPEN);
         }
@@ -111,7 +120,7 @@ final class WatchedJob {
             queues.add(own);
         }
         // A program's own workers are all trusted, so its master never has to repeat a task for them.
-        boolean mayHaveReruns = offer == null && !javas.get(0).admission().isProgramsOwn();
+        boolean mayHaveReruns = job.needs() == null && !javas.get(0).admission().isProgramsOwn();
         if (mayHaveReruns || job.isForTrustedWorkersOnly()) {
             key().ifPresent(known -> queues.add(known.trustedQueue()));
         }

@@ -18,6 +18,7 @@ import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
 import org.gridspace.task.Subtasks;
+import org.gridspace.travel.ResidentStep;
 import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
@@ -115,8 +116,11 @@ final class JobTaskExecutor {
     }
 
     private void runTask(
-            long jobHigh, long jobLow, int number, byte[] task, FrameOutput out, LimitExitHandler exitHandler)
+            long jobHigh, long jobLow, int position, byte[] whole, FrameOutput out, LimitExitHandler exitHandler)
             throws IOException {
+        ResidentStep step = ResidentStep.of(whole);
+        byte[] task = step == null ? whole : step.removeFrom(whole);
+        int number = step == null ? position : step.task();
         JobClassLoader code = Objects.requireNonNull(loader);
         output.begin();
         batchHost.setTask(number);
@@ -128,15 +132,16 @@ final class JobTaskExecutor {
         program = state;
         run(
                 new TaskInvocation(
-                        lineage.removeFrom(task),
-                        jobHigh,
-                        jobLow,
-                        number,
-                        code,
-                        state,
-                        batchHost,
-                        settings.resultBytes(),
-                        out),
+                                lineage.removeFrom(task),
+                                jobHigh,
+                                jobLow,
+                                number,
+                                code,
+                                state,
+                                batchHost,
+                                settings.resultBytes(),
+                                out)
+                        .as(step),
                 out,
                 exitHandler);
         batchHost.setTask(-1);

@@ -33,6 +33,7 @@ import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.LargeValueFiles;
 import org.gridspace.travel.value.MutationDetector;
+import org.gridspace.travel.value.ResidentCopies;
 import org.gridspace.travel.value.StoredPart;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ final class ProgramStateRestorer {
     private final MutationDetector mutations;
     private final AttachedStateApplier attached;
     private GeneratorCopies generators = new GeneratorCopies(); // those of the running task
+    private @Nullable ResidentCopies residents;
     private byte[] lastConstant = {};
     private FieldSetter[] constants = {};
 
@@ -84,6 +86,11 @@ final class ProgramStateRestorer {
      * @return the task, with the state needed to pack its subtasks
      */
     OpenedTask open(byte[] task, int number) throws IOException, ClassNotFoundException {
+        return open(task, number, false);
+    }
+
+    /** @param ownsValues whether the task may keep and change the values that it has captured */
+    OpenedTask open(byte[] task, int number, boolean ownsValues) throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
         copies.beginTask();
         loader.processValues().beginTask();
@@ -101,6 +108,9 @@ final class ProgramStateRestorer {
         }
         set(constants);
         Object[] body = body(parts, file);
+        if (ownsValues) {
+            copies.giveAway();
+        }
         generators.reseed(body, number);
         Object[] others = (Object[]) body[0];
         FieldSetter[] changing = setters(others);
@@ -119,13 +129,22 @@ final class ProgramStateRestorer {
         if (opened != null && !loader.allowsLocalChanges()) {
             if (isSubtask) {
                 mutations.watchSubtask(opened);
-            } else {
+            } else if (!ownsValues) {
                 mutations.watchTask(opened, variables);
             }
             watchStaticFields(variables, changing);
         }
         mutations.start();
         return new OpenedTask(opened, parts, others, variables, body.length > 3 ? (Object[]) body[3] : NONE);
+    }
+
+    /** Returns the residents of this process. Most jobs never load their classes. */
+    ResidentCopies residents() {
+        if (residents == null) {
+            residents =
+                    new ResidentCopies(loader.processValues(), loader.guard().ofStates());
+        }
+        return residents;
     }
 
     /** A deserialized task, with the state needed to pack subtasks for the same program. */

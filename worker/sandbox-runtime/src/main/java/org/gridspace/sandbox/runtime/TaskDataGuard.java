@@ -1,6 +1,7 @@
 package org.gridspace.sandbox.runtime;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.gridspace.travel.allow.DeserializationHookPolicy;
 import org.gridspace.travel.allow.ResultAllowList;
 import org.gridspace.travel.allow.SerialStreamFilter;
 import org.gridspace.travel.allow.TaskCodeClasses;
+import org.gridspace.travel.value.ResidentCopies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +115,28 @@ final class TaskDataGuard implements WriteHooks {
         } finally {
             files.set(null);
         }
+    }
+
+    /** Returns the codec for the saved states of residents. A file that has only a blob does not outlast its task. */
+    ResidentCopies.StateCodec ofStates() {
+        return new ResidentCopies.StateCodec() {
+            @Override
+            public void write(@Nullable Object state, OutputStream to) throws IOException {
+                writeOutcome(state, to, file -> {
+                    if (!file.hasBytes()) {
+                        throw new IllegalArgumentException("a resident that holds a large GridFile cannot be saved");
+                    }
+                });
+            }
+
+            @Override
+            public @Nullable Object read(InputStream from, long length, boolean isTrusted)
+                    throws IOException, ClassNotFoundException {
+                return isTrusted
+                        ? ObjectGraph.read(from, length, loader, allowed)
+                        : ObjectGraph.readUntrusted(from, length, allowed);
+            }
+        };
     }
 
     /** An untrusted process does not call {@code writeReplace} of classes outside the program. */

@@ -9,6 +9,7 @@ import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.task.Subtasks;
 import org.gridspace.task.file.FileContent;
+import org.gridspace.travel.ResidentStep;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ final class TaskInvocation {
     private final SandboxBatchHost batchHost;
     private final int number;
     private boolean deserialized;
+    private @Nullable ResidentStep step;
 
     /**
      * Creates the invocation of one task.
@@ -57,6 +59,12 @@ final class TaskInvocation {
         this.result = new ResultOutputStream(resultBytes, out);
     }
 
+    /** Makes the task a step of a resident, unless that is null. */
+    TaskInvocation as(@Nullable ResidentStep ofResident) {
+        step = ofResident;
+        return this;
+    }
+
     JobClassLoader loader() {
         return loader;
     }
@@ -85,7 +93,10 @@ final class TaskInvocation {
 
     @SuppressWarnings("checkstyle:IllegalCatch") // It is thrown again.
     private void invoke() throws Exception {
-        ProgramStateRestorer.OpenedTask opened = program.open(task, number);
+        if (step != null) {
+            program.residents().begin(step);
+        }
+        ProgramStateRestorer.OpenedTask opened = program.open(task, number, step != null && step.ownsValues());
         Subtasks.packWith(opened::packer);
         Object value;
         try {
@@ -131,7 +142,11 @@ final class TaskInvocation {
     }
 
     private @Nullable Object call(@Nullable Object body) throws Exception {
-        if (body instanceof MapBatch batch) {
+        if (step != null) {
+            batchHost.onOtherTask();
+            deserialized = true;
+            return program.residents().run(step, body);
+        } else if (body instanceof MapBatch batch) {
             deserialized = true;
             return batchHost.call(batch, loader);
         }

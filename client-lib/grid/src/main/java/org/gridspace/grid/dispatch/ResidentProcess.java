@@ -1,0 +1,96 @@
+package org.gridspace.grid.dispatch;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import org.gridspace.grid.resident.ResidentState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The master's view of a process in which a worker keeps residents. A worker has one for each slot, and each runs one
+ * task at a time. Confined to the thread of its dispatch.
+ */
+final class ResidentProcess {
+    /** The share of a heap that values may fill. The rest is for calls and for the garbage collector. */
+    private static final double USABLE_HEAP = 0.75;
+
+    private static final int FIRST_BATCH = 16;
+
+    final CandidateWorker worker;
+    final int number;
+
+    /** The residents of this process, in the order of their next turns. */
+    final SequencedSet<Tenant> tenants = new LinkedHashSet<>();
+
+    /** The IDs of the copies that the process may have, and that are no longer needed. */
+    final Deque<Long> garbage = new ArrayDeque<>();
+
+    @Nullable
+    ResidentExchange exchange;
+
+    long heapBytes = Long.MAX_VALUE;
+    int unavailableTicks;
+
+    /** A resident, with the master's knowledge of its place and size. */
+    static final class Tenant {
+        final ResidentState<ResidentCall> state;
+
+        @Nullable
+        ResidentProcess process;
+
+        /** The serialized size of the value, or -1 if it is unknown. */
+        long bytes = -1;
+
+        int batchLimit = FIRST_BATCH;
+
+        Tenant(ResidentState<ResidentCall> state) {
+            this.state = state;
+        }
+    }
+
+    ResidentProcess(CandidateWorker worker, int number) {
+        this.worker = worker;
+        this.number = number;
+    }
+
+    /**
+     * Returns the process with the fewest residents among those that have room for another, or else the one with the most
+     * room. Returns null if the choice must wait, because that process has a value whose size is still unknown.
+     *
+     * @param bytes the size of the value to place, or -1 to assume the average
+     */
+    static @Nullable ResidentProcess choose(Collection<ResidentProcess> all, long bytes) {
+        double average = all.stream()
+                .flatMap(process -> process.tenants.stream())
+                .filter(tenant -> tenant.bytes >= 0)
+                .mapToDouble(tenant -> tenant.bytes)
+                .average()
+                .orElse(0);
+        double needed = bytes < 0 ? average : bytes;
+        List<ResidentProcess> roomy = all.stream()
+                .filter(process -> process.freeBytes(average) >= needed)
+                .toList();
+        Comparator<ResidentProcess> order = roomy.isEmpty()
+                ? Comparator.comparingDouble(process -> -process.freeBytes(average))
+                : Comparator.<ResidentProcess>comparingInt(process -> process.tenants.size())
+                        .thenComparing(ResidentProcess::isFilling)
+                        .thenComparingInt(process -> process.number);
+        return (roomy.isEmpty() ? all : roomy)
+                .stream().min(order).filter(process -> !process.isFilling()).orElse(null);
+    }
+
+    private double freeBytes(double unknown) {
+        return USABLE_HEAP * heapBytes
+                - tenants.stream()
+                        .mapToDouble(tenant -> tenant.bytes < 0 ? unknown : tenant.bytes)
+                        .sum();
+    }
+
+    private boolean isFilling() {
+        return tenants.stream().anyMatch(tenant -> tenant.bytes < 0);
+    }
+}

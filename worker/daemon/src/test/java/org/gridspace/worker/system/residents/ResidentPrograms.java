@@ -1,0 +1,137 @@
+package org.gridspace.worker.system.residents;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.gridspace.grid.Resident;
+
+/** The programs of {@link ResidentsIT}. */
+@SuppressWarnings("checkstyle:RegexpSinglelineJava") // the master's process prints its result
+final class ResidentPrograms {
+    static final int UPDATES = 100_000;
+
+    /** Set by the program, and used only by a method that the calls reach through the resident's value. */
+    static double conductivity;
+
+    private ResidentPrograms() {}
+
+    static double[] points(int part, int count) {
+        return new SplittableRandom(part).doubles(count).toArray();
+    }
+
+    /** Returns the sum and the number of the points that are nearest to each center. */
+    static double[] assign(double[] points, double[] centers) {
+        double[] sums = new double[2 * centers.length];
+        for (double point : points) {
+            int best = 0;
+            for (int i = 1; i < centers.length; i++) {
+                best = Math.abs(point - centers[i]) < Math.abs(point - centers[best]) ? i : best;
+            }
+            sums[2 * best] += point;
+            sums[2 * best + 1]++;
+        }
+        return sums;
+    }
+
+    static double[] centersOf(List<double[]> parts) {
+        double[] sums = new double[parts.getFirst().length];
+        parts.forEach(part -> Arrays.setAll(sums, i -> sums[i] + part[i]));
+        return IntStream.range(0, sums.length / 2)
+                .mapToDouble(i -> sums[2 * i] / sums[2 * i + 1])
+                .toArray();
+    }
+
+    /** A part of a rod. */
+    interface Strip {
+        /** Advances by one step, and returns the first and the last cell. */
+        double[] step(double left, double right);
+    }
+
+    static final class Cells implements Strip {
+        private double[] cells;
+
+        Cells(int seed) {
+            cells = points(seed, 20_000);
+        }
+
+        @Override
+        public double[] step(double left, double right) {
+            double[] old = cells;
+            cells = new double[old.length];
+            for (int i = 0; i < old.length; i++) {
+                double around = (i == 0 ? left : old[i - 1]) + (i == old.length - 1 ? right : old[i + 1]);
+                cells[i] = old[i] + conductivity * (around - 2 * old[i]);
+            }
+            return new double[] {cells[0], cells[cells.length - 1]};
+        }
+    }
+
+    /** Runs a stencil on residents and on threads side by side. */
+    static final class Stencil {
+        private static final int STRIPS = 4;
+
+        private final List<Resident<Strip>> residents = new ArrayList<>();
+        private final List<Strip> local = new ArrayList<>();
+        private List<double[]> edges = new ArrayList<>();
+
+        Stencil(GridExecutor pool) {
+            conductivity = 0.25;
+            for (int i = 0; i < STRIPS; i++) {
+                int seed = i;
+                residents.add(pool.resident(() -> new Cells(seed)));
+                local.add(new Cells(seed));
+                edges.add(new double[2]);
+            }
+        }
+
+        void run(int steps) {
+            for (int step = 0; step < steps; step++) {
+                List<GridFuture<double[]>> remote = new ArrayList<>();
+                List<CompletableFuture<double[]>> onThreads = new ArrayList<>();
+                for (int i = 0; i < STRIPS; i++) {
+                    double left = i == 0 ? 1 : edges.get(i - 1)[1];
+                    double right = i == STRIPS - 1 ? 0 : edges.get(i + 1)[0];
+                    Strip own = local.get(i);
+                    remote.add(residents.get(i).update(strip -> strip.step(left, right)));
+                    onThreads.add(CompletableFuture.supplyAsync(() -> own.step(left, right)));
+                }
+                edges = remote.stream().map(GridFuture::join).toList();
+                if (!Arrays.deepEquals(
+                        edges.toArray(),
+                        onThreads.stream().map(CompletableFuture::join).toArray())) {
+                    throw new AssertionError("the residents differ from the threads");
+                }
+            }
+        }
+    }
+
+    /** Makes many updates with a heap that could not keep them all, and ends the resident's process twice on the way. */
+    public static void main(String[] args) {
+        try (Grid grid = Grid.connect(args[0]);
+                GridExecutor pool = grid.executor("updates")) {
+            Resident<long[]> total = pool.resident(() -> new long[50_000]);
+            for (int i = 1; i <= UPDATES; i++) {
+                long[] terms = new long[100];
+                Arrays.fill(terms, Long.MAX_VALUE / i);
+                terms[0] = i;
+                GridFuture<Long> sum = total.update(cells -> cells[0] += terms[0]);
+                if (i % 1_000 == 0 && sum.join() != i * (i + 1L) / 2) {
+                    throw new AssertionError("wrong sum after " + i + " updates");
+                } else if (i % 40_000 == 0) {
+                    ProcessHandle.of(Long.parseLong(args[1]))
+                            .orElseThrow()
+                            .descendants()
+                            .filter(each -> each.info().command().orElse("").endsWith("java"))
+                            .forEach(ProcessHandle::destroyForcibly);
+                }
+            }
+            System.out.println("sum " + total.read(cells -> cells[0]).join() + " " + pool.explain());
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package org.gridspace.worker.system.residents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.gridspace.worker.TestGrid.PATIENCE;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.gridspace.discovery.GridMember;
+import org.gridspace.failure.ResidentLost;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.grid.Resident;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFunction;
+import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.worker.FaultyRoute;
+import org.gridspace.worker.TestGrid;
+import org.gridspace.worker.TestSpace;
+import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.WorkerNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
+
+/** Tests residents in real sandboxes. With {@code -Dgridspace.test.mebibytes=600}, k-means has 1.2 GB of points. */
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SetSystemProperty(key = "gridspace.timeout.session-lease", value = "5s")
+class ResidentsIT {
+    private static final String SPACE = "residents";
+    private static final int HEAP_MIB = Integer.getInteger("gridspace.test.mebibytes", 64);
+
+    @TempDir
+    private Path folder;
+
+    private TestGrid testGrid;
+    private SpaceServer server;
+    private FaultyRoute route;
+    private GridMember registration;
+    private Grid grid;
+
+    @BeforeEach
+    void start() throws Exception {
+        testGrid = TestGrid.start();
+        startSpace();
+        grid = Grid.connect(testGrid.uri(SPACE));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        grid.close();
+        testGrid.close();
+        stopSpace();
+    }
+
+    private void startSpace() throws Exception {
+        server = TestSpace.startServer(SPACE);
+        route = new FaultyRoute(server.address());
+        registration = TestSpace.register(testGrid.network(), route.address());
+    }
+
+    private void stopSpace() throws Exception {
+        route.close();
+        registration.close();
+        server.close();
+    }
+
+    private void startWorkers(int count, int heapMib) throws Exception {
+        String policy = Files.readString(SourceCheckout.file("policy/worker.policy"))
+                .replaceFirst("\"memory\", \"\\w+\"", "\"memory\", \"" + heapMib + "m\"");
+        testGrid.startWorkers(count, Files.writeString(folder.resolve("small.policy"), policy));
+    }
+
+    private static void signal(String name, Process worker) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + worker.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    @Test
+    void kMeans_withTwiceAWorkersHeapOfPoints_equalsThreadsAndMovesLittle() throws Exception {
+        startWorkers(3, HEAP_MIB);
+        int count = (HEAP_MIB << 20) / Double.BYTES / 12;
+        try (GridExecutor pool = grid.executor("k-means")) {
+            List<Resident<double[]>> parts = IntStream.range(0, 24)
+                    .mapToObj(part -> pool.resident(() -> ResidentPrograms.points(part, count)))
+                    .toList();
+            parts.forEach(part -> part.read(points -> points.length).join());
+            double[] centers = {0.1, 0.2, 0.3, 0.9};
+            for (int round = 0; round < 5; round++) {
+                double[] now = centers;
+                long before = route.forwardedBytes();
+                List<GridFuture<double[]>> sums = parts.stream()
+                        .map(part -> part.read(points -> ResidentPrograms.assign(points, now)))
+                        .toList();
+                centers = ResidentPrograms.centersOf(
+                        sums.stream().map(GridFuture::join).toList());
+
+                assertThat(route.forwardedBytes() - before).isBetween(1L, 1_000_000L);
+                assertThat(sums.stream().map(GridFuture::worker).distinct()).hasSize(3);
+                assertThat(centers)
+                        .isEqualTo(ResidentPrograms.centersOf(IntStream.range(0, parts.size())
+                                .parallel()
+                                .mapToObj(part -> ResidentPrograms.assign(ResidentPrograms.points(part, count), now))
+                                .toList()));
+            }
+        }
+    }
+
+    @Test
+    void stencil_whileWorkersAreKilledPausedAndAddedAndTheSpaceRestarts_equalsThreads() throws Exception {
+        startWorkers(2, 64);
+        try (GridExecutor pool = grid.executor("stencil")) {
+            assertThat(pool.submit(() -> "before").join()).isEqualTo("before");
+            var stencil = new ResidentPrograms.Stencil(pool);
+            stencil.run(200);
+            testGrid.kill(testGrid.workers().getFirst());
+            stencil.run(200);
+            startWorkers(1, 64);
+            Process paused = testGrid.workers().getFirst();
+            signal("STOP", paused);
+            try {
+                stencil.run(200);
+            } finally {
+                signal("CONT", paused);
+            }
+            stencil.run(200);
+            stopSpace();
+            startSpace();
+            stencil.run(200);
+
+            assertThat(pool.explain()).hasSize(4).noneMatch(line -> line.contains("recoveries 0"));
+            assertThat(pool.submit(() -> "after").join()).isEqualTo("after");
+        }
+    }
+
+    @Test
+    void ownersReturn_endsTheResidents_andOnlyThoseThatRepeatThemselvesRecover() throws Exception {
+        try (WorkerNode worker = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor(
+                        "differing", JobOptions.builder().pickWorkers().build())) {
+            Resident<int[]> steady = pool.resident(() -> new int[1]);
+            Resident<UUID> byFactory = pool.resident(UUID::randomUUID);
+            Resident<long[]> byUpdate = pool.resident(() -> new long[1]);
+            steady.update(cell -> ++cell[0]).join();
+            byFactory.read(UUID::toString).join();
+            byUpdate.update(cell -> {
+                cell[0] = System.nanoTime();
+                return null;
+            });
+            byUpdate.read(cell -> cell[0]).join();
+            assertThat(pool.submit(() -> "beside").join()).isEqualTo("beside");
+
+            worker.pause(true);
+            await().atMost(PATIENCE).until(() -> worker.stats().children() == 0);
+            GridFuture<Integer> waiting = steady.update(cell -> ++cell[0]);
+            worker.pause(false);
+
+            assertThat(waiting.join()).isEqualTo(2);
+            assertThatThrownBy(byFactory.read(UUID::toString)::join)
+                    .hasCauseInstanceOf(ResidentLost.class)
+                    .hasMessageContaining("factory");
+            assertThatThrownBy(byUpdate.read(cell -> cell[0])::join)
+                    .hasCauseInstanceOf(ResidentLost.class)
+                    .hasMessageContaining("replayed call");
+        }
+    }
+
+    @Test
+    void savedState_ofALender_staysUntrustedOnTheOwnersWorker() throws Exception {
+        WorkerConfig own = TestGrid.config(testGrid.network());
+        try (GridExecutor pool = grid.executor("lent")) {
+            Resident<long[]> total = pool.resident(() -> new long[100_000]);
+            try (WorkerNode _ = WorkerNode.start(own.withSecret(folder.resolve("lender")), false)) {
+                for (int i = 0; i < 20; i++) { // together more than any history keeps
+                    byte[] large = new byte[4 << 20];
+                    large[0] = (byte) i;
+                    total.update(cells -> cells[0] += large[0]).join();
+                }
+            }
+            try (WorkerNode _ = WorkerNode.start(own, false)) {
+                GridFunction<long[], GridCallable<Long>> lambda = cells -> () -> cells[0];
+
+                assertThat(total.read(cells -> cells).join()).startsWith(190);
+                assertThatThrownBy(total.read(lambda)::join).hasMessageContaining("not trusted");
+                assertThat(pool.resident(() -> new long[1]).read(lambda).join().call())
+                        .isZero();
+            }
+        }
+    }
+
+    @Test
+    void updates_moreThanTheMastersHeapCouldKeep_recoverFromSavedStates() throws Exception {
+        startWorkers(1, 64);
+        String worker = Long.toString(testGrid.workers().getFirst().pid());
+        Process master = TestGrid.command(List.of("-Xmx64m"), ResidentPrograms.class, testGrid.uri(SPACE), worker)
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String text = new String(master.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+            assertThat(master.waitFor()).as(text).isZero();
+            assertThat(text)
+                    .contains("sum " + ResidentPrograms.UPDATES * (ResidentPrograms.UPDATES + 1L) / 2)
+                    .doesNotContain("recoveries 0");
+        } finally {
+            master.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void memory_isFreedByClose_andAResidentThatOutgrowsItFailsAlone() throws Exception {
+        startWorkers(1, 64);
+        try (GridExecutor pool = grid.executor("memory")) {
+            Resident<int[]> neighbor = pool.resident(() -> new int[1]);
+            neighbor.update(cell -> ++cell[0]);
+            for (int i = 0; i < 8; i++) {
+                try (Resident<byte[]> large = pool.resident(() -> new byte[16 << 20])) {
+                    assertThat(large.update(bytes -> bytes.length).join()).isEqualTo(16 << 20);
+                }
+            }
+            Resident<List<byte[]>> growing = pool.resident(ArrayList::new);
+
+            assertThatThrownBy(growing.update(list -> {
+                        while (list.add(new byte[1 << 18])) {
+                            Thread.onSpinWait();
+                        }
+                        return null;
+                    })::join)
+                    .hasMessageContaining("memory");
+            assertThatThrownBy(growing.read(List::size)::join)
+                    .hasCauseInstanceOf(ResidentLost.class)
+                    .hasMessageContaining("memory");
+            assertThat(neighbor.update(cell -> ++cell[0]).join()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // a call prints
+    void calls_inOneSandbox_ownTheirValuesKeepTheirOrderAndObeyThePolicy() throws Exception {
+        startWorkers(1, 64);
+        try (GridExecutor pool = grid.executor("calls")) {
+            double[] large = new double[200_000];
+            Resident<double[]> one = pool.resident(() -> large);
+            Resident<double[]> other = pool.resident(() -> large);
+            List<GridFuture<Double>> counts = new ArrayList<>();
+            for (int i = 0; i < 300; i++) {
+                boolean fails = i == 100;
+                counts.add(one.update(cells -> {
+                    System.out.print(cells[0] % 50 == 0 ? "at " + cells[0] + "\n" : "");
+                    cells[0]++;
+                    return fails ? Double.valueOf("none") : cells[0];
+                }));
+                other.read(cells -> cells[0]);
+            }
+            String secret =
+                    Files.writeString(folder.resolve("secret"), "secret").toString();
+
+            assertThat(counts.getLast().join()).isEqualTo(300);
+            assertThatThrownBy(counts.get(100)::join).hasCauseInstanceOf(NumberFormatException.class);
+            assertThat(counts.get(150).output()).containsExactly("at 150.0");
+            assertThat(other.read(cells -> cells[0]).join()).isZero();
+            assertThatThrownBy(other.read(cells -> Files.readString(Path.of(secret)))::join)
+                    .hasMessageContaining(secret);
+            assertThatThrownBy(other.read(cells -> cells[1]++)::join).hasMessageContaining("update instead");
+        }
+    }
+
+    @Test
+    void resident_ofAJobWithAQuorum_isRefused() {
+        try (GridExecutor pool =
+                grid.executor("quorum", JobOptions.builder().quorum(2).build())) {
+            assertThatThrownBy(() -> pool.resident(() -> 1)).hasMessageContaining("quorum");
+        }
+    }
+}
