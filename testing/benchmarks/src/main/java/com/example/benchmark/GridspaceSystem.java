@@ -1,5 +1,6 @@
 package com.example.benchmark;
 
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -10,9 +11,12 @@ import java.util.stream.Stream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.grid.Resident;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFile;
 import org.gridspace.task.GridFunction;
+import org.gridspace.task.JobSpace;
+import org.gridspace.task.Subtask;
 
 /** Runs the benchmark's tasks as one job on a Gridspace grid. */
 public final class GridspaceSystem implements TaskSystem {
@@ -66,6 +70,41 @@ public final class GridspaceSystem implements TaskSystem {
         try (Stream<GridFuture<Long>> done = pool.submitAll(tasks)) {
             done.forEach(future -> results.accept(future.join()));
         }
+    }
+
+    @Override
+    public <T> Holder<T> hold(Task<T> factory) {
+        Resident<T> resident = pool.resident(factory::call);
+        return new Holder<>() {
+            @Override
+            public <R> Future<R> read(Call<T, R> call) {
+                return resident.read(call::apply);
+            }
+
+            @Override
+            public <R> Future<R> update(Call<T, R> call) {
+                return resident.update(call::apply);
+            }
+
+            @Override
+            public void close() {
+                resident.close();
+            }
+        };
+    }
+
+    @Override
+    public long search(int count, int seeds, int iterations) throws InterruptedException, ExecutionException {
+        return pool.submit(() -> search(0, count, seeds, iterations)).get();
+    }
+
+    private static long search(int from, int to, int seeds, int iterations) throws ExecutionException {
+        if (to - from == 1) {
+            return Kernels.spin(from % seeds, iterations);
+        }
+        int middle = (from + to) / 2;
+        Subtask<Long> firstHalf = JobSpace.current().submit(() -> search(from, middle, seeds, iterations));
+        return search(middle, to, seeds, iterations) + firstHalf.get();
     }
 
     /** Applies a function to files, and passes on the results in any order. */

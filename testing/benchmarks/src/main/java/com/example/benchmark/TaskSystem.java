@@ -2,7 +2,9 @@ package com.example.benchmark;
 
 import java.io.Serializable;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 
@@ -12,6 +14,23 @@ import java.util.function.LongConsumer;
 public interface TaskSystem extends AutoCloseable {
     /** A task that every system can send to its workers. */
     interface Task<T> extends Callable<T>, Serializable {}
+
+    /** A function that every system can send to its workers. */
+    interface Call<T, R> extends Function<T, R>, Serializable {}
+
+    /** A value that stays on one worker, where its calls run one at a time. */
+    interface Holder<T> extends AutoCloseable {
+        /** Starts a call that leaves the value unchanged. */
+        default <R> Future<R> read(Call<T, R> call) {
+            return update(call);
+        }
+
+        /** Starts a call that may change the value. */
+        <R> Future<R> update(Call<T, R> call);
+
+        @Override
+        default void close() {}
+    }
 
     /** Starts a task. */
     <T> Future<T> submit(Task<T> task);
@@ -41,6 +60,16 @@ public interface TaskSystem extends AutoCloseable {
     /** Squares each number below {@code count} in a task of its own, and delivers the results in any order. */
     default void streamSquares(int count, LongConsumer results) {
         throw new UnsupportedOperationException("this system cannot submit a stream of tasks");
+    }
+
+    /** Creates a value on a worker. */
+    default <T> Holder<T> hold(Task<T> factory) {
+        throw new UnsupportedOperationException("this system keeps no values on its workers");
+    }
+
+    /** Returns the sum of {@code Kernels.spin(n % seeds, iterations)} below {@code count}, by halving the range recursively. */
+    default long search(int count, int seeds, int iterations) throws InterruptedException, ExecutionException {
+        throw new UnsupportedOperationException("this system has no subtasks");
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class TaskWorkloads {
     private static final double BURST_SECONDS = 10;
     private static final double ROUND_TRIP_SECONDS = 5;
     private static final int WARM_UP_ROUNDS = 3;
+    private static final int SEARCH_LEAVES_PER_MILLI = 5;
     private static final int LOOP_ROUNDS = 200;
     private static final long STRAGGLER_NANOS_PER_TASK = 1_000_000;
     private static final int WARM_UP_SHARE = 20;
@@ -48,6 +49,15 @@ public final class TaskWorkloads {
 
     /** Is told of each measured part of a workload. Warm-ups and baselines are outside these parts. */
     interface PartListener {
+        /** Ignores the parts of a run that only provides the expected result. */
+        PartListener NONE = new PartListener() {
+            @Override
+            public void start() {}
+
+            @Override
+            public void end(long count) {}
+        };
+
         void start() throws InterruptedException;
 
         /** Ends a part that has run {@code count} tasks or elements. */
@@ -88,6 +98,9 @@ public final class TaskWorkloads {
             case "chain" -> reply(measured(count, () -> timeChain(count)));
             case "thumbnails", "folder", "each", "consume-command", "consume-stream" ->
                 replies.accept(FileWorkloads.run(workload, count, system, parts));
+            case "call", "calls", "resident-k-means", "stencil" ->
+                replies.accept(ResidentWorkloads.run(workload, count, system, parts));
+            case "search" -> search(count);
             case "stream" -> stream(count);
             case "delay" -> busy(count);
             default -> throw new IllegalArgumentException("unknown workload " + workload);
@@ -223,13 +236,35 @@ public final class TaskWorkloads {
         long start = System.nanoTime();
         long sum = on.mapAndReduce(count, SEEDS, iterations);
         double seconds = secondsSince(start);
+        checkSum(sum, count, iterations);
+        return seconds;
+    }
+
+    /** Replies with the speed in percent of a fork/join pool that has just done the same, and the seconds. */
+    private void search(int count) throws InterruptedException, ExecutionException {
+        int iterations = iterationsPerMilli() / SEARCH_LEAVES_PER_MILLI;
+        double baseline;
+        try (var threads = new ThreadPoolSystem()) {
+            baseline = timeSearch(threads, count, iterations);
+        }
+        double seconds = measured(count, () -> timeSearch(system, count, iterations));
+        reply(100 * baseline / seconds, seconds);
+    }
+
+    private static double timeSearch(TaskSystem on, int count, int iterations)
+            throws InterruptedException, ExecutionException {
+        long start = System.nanoTime();
+        checkSum(on.search(count, SEEDS, iterations), count, iterations);
+        return secondsSince(start);
+    }
+
+    private static void checkSum(long sum, int count, int iterations) {
         long[] values = expectedSpins(iterations);
         if (sum
                 != count / SEEDS * Arrays.stream(values).sum()
                         + Arrays.stream(values, 0, count % SEEDS).sum()) {
             throw new IllegalStateException("WRONG RESULT of the reduction");
         }
-        return seconds;
     }
 
     /** Replies with the median time of a round with automatic batches: relative to fixed ones, and in microseconds. */

@@ -76,6 +76,21 @@ public enum TaskRow {
     RESULTS("results", "100 tasks that each return 8 MB", 100, SECONDS),
     /** Captures a large value in every task. */
     CAPTURED("captured", "200 tasks that capture the same 20 MB", 200, SECONDS),
+    /** Calls a resident, and waits for each answer. */
+    CALL("call", "one call of a resident at a time, from update to get", 5_000, P50, P99),
+    /** Calls a resident without waiting. */
+    CALLS("calls", "20,000 calls of a resident without waiting", 20_000, TASKS),
+    /** Reads large residents in rounds. */
+    RESIDENT_K_MEANS("resident-k-means", "rounds of k-means on 320 MiB in 16 residents", 10 << 20, ROUND_TIME),
+    /** Updates large residents in steps. */
+    STENCIL("stencil", "steps of a stencil on 160 MB in two residents", 20_000_000, ROUND_TIME),
+    /** Splits a task recursively. */
+    SEARCH(
+            "search",
+            "50,000 subtasks with 10 s of work, compared with a fork/join pool",
+            50_000,
+            OF_THREAD_POOL,
+            SECONDS),
     /** Turns files into files. */
     THUMBNAILS("thumbnails", "thumbnails of 1,000 pictures, compared with a thread pool", 1_000, OF_THREAD_POOL),
     /** Reads many small files. */
@@ -182,7 +197,9 @@ public enum TaskRow {
             case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;
             case EACH -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/parallel"));
             case CONSUME_STREAM -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/python3"));
-            case MAP, MAP_LOOP, K_MEANS, STRAGGLER, THUMBNAILS, FOLDER ->
+            case CALL, CALLS, RESIDENT_K_MEANS, STENCIL ->
+                system != PeerName.HAZELCAST && system != PeerName.IGNITE && system != PeerName.DASK;
+            case MAP, MAP_LOOP, K_MEANS, SEARCH, STRAGGLER, THUMBNAILS, FOLDER ->
                 system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
             case STREAM, DELAY, CONSUME_COMMAND -> system == PeerName.GRIDSPACE;
             case FIRST_TASKS, FIRST_TRIPS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS -> true;

@@ -8,6 +8,7 @@ import queue
 import sys
 import threading
 import time
+from typing import Any, Callable
 
 WORKERS = 2
 SEEDS = 16
@@ -19,6 +20,12 @@ MAX_BURSTS = 10
 BURST_SECONDS = 10
 ROUND_TRIP_SECONDS = 5
 WARM_UP_SHARE = 20
+DIMENSIONS = 4
+CLUSTERS = 8
+ROUNDS = 20
+BLOCK = 16_384
+WIDTH = 1_000
+STEPS = 200
 EXIT_SECONDS = 4
 REQUESTED_EXIT_SECONDS = 180
 
@@ -52,6 +59,42 @@ def plus_one(values):
 def import_numpy(_):
     ramp(0, 1)
     time.sleep(0.05)  # so that both workers get one of these tasks
+
+
+class Holder:
+    """Keeps a value in an actor. Its calls are methods, because Ray would serialize a function for each call."""
+
+    def __init__(self, factory: Callable[..., Any], *arguments: Any) -> None:
+        self.value = factory(*arguments)
+
+    def count(self) -> int:
+        self.value += 1
+        return self.value - 1
+
+    def assign(self, centers: Any) -> Any:
+        import numpy
+        sums = numpy.zeros((CLUSTERS, DIMENSIONS + 1))
+        for start in range(0, len(self.value), BLOCK):  # a block fits into the processor's cache
+            points = self.value[start:start + BLOCK]
+            nearest = ((centers ** 2).sum(axis=1) - 2 * points @ centers.T).argmin(axis=1)
+            for d in range(DIMENSIONS):
+                sums[:, d] += numpy.bincount(nearest, points[:, d], CLUSTERS)
+            sums[:, DIMENSIONS] += numpy.bincount(nearest, minlength=CLUSTERS)
+        return sums
+
+    def step(self, above: Any, below: Any) -> Any:
+        cells = self.value
+        cells[0], cells[-1] = above, below
+        cells[1:-1, 1:-1] = 0.25 * (cells[:-2, 1:-1] + cells[2:, 1:-1] + cells[1:-1, :-2] + cells[1:-1, 2:])
+        return self.edges()
+
+    def edges(self) -> Any:
+        return self.value[[1, -2]]
+
+
+def numbers(seed: int, rows: int, columns: int) -> Any:
+    import numpy
+    return numpy.random.default_rng(seed).random((rows, columns))
 
 
 class Dask:
@@ -105,6 +148,10 @@ class Ray:
 
     def broadcast(self, data):
         return self.ray.put(data)
+
+    def hold(self, factory: Callable[..., Any], *arguments: Any) -> Any:
+        """Starts an actor that reserves no CPU, so that a node can have more actors than cores."""
+        return self.ray.remote(num_cpus=0)(Holder).remote(factory, *arguments)
 
     def close(self):
         self.ray.shutdown()
@@ -218,6 +265,55 @@ def chain(grid, count):
     return [end_part(start, count)]
 
 
+def single_calls(grid: Ray, count: int) -> list[float]:
+    counter, micros = grid.hold(int), []
+    check(grid.ray.get(counter.count.remote()) == 0)
+    start = start_part()
+    for n in range(1, count + 1):
+        before = time.monotonic()
+        check(grid.ray.get(counter.count.remote()) == n)
+        micros.append(1e6 * seconds_since(before))
+    end_part(start, count)
+    micros.sort()
+    return [micros[count // 2], micros[count * 99 // 100]]
+
+
+def call_rate(grid: Ray, count: int) -> list[float]:
+    counter = grid.hold(int)
+    check(grid.ray.get(counter.count.remote()) == 0)
+    start = start_part()
+    check(grid.ray.get([counter.count.remote() for _ in range(count)]) == list(range(1, count + 1)))
+    return [count / end_part(start, count)]
+
+
+def resident_k_means(grid: Ray, count: int) -> list[float]:
+    """Uses one actor for each core, because each actor is a process."""
+    rows = max(CLUSTERS, count // WORKERS)
+    parts = [grid.hold(numbers, part, rows, DIMENSIONS) for part in range(WORKERS)]
+
+    def moved(centers: Any) -> Any:
+        sums = sum(grid.ray.get([part.assign.remote(centers) for part in parts]))
+        check(sums[:, DIMENSIONS].sum() == WORKERS * rows)
+        return sums[:, :DIMENSIONS] / sums[:, DIMENSIONS:]
+
+    centers = moved(numbers(0, CLUSTERS, DIMENSIONS))
+    start = start_part()
+    for _ in range(ROUNDS):
+        centers = moved(centers)
+    return [1e3 * end_part(start, ROUNDS * WORKERS) / ROUNDS]
+
+
+def stencil(grid: Ray, count: int) -> list[float]:
+    strips = [grid.hold(numbers, strip, max(2, count // WIDTH // WORKERS) + 2, WIDTH) for strip in range(WORKERS)]
+    edges = grid.ray.get([strip.edges.remote() for strip in strips])
+    start = start_part()
+    for _ in range(STEPS):
+        edges = grid.ray.get([strip.step.remote(edges[i - 1][1], edges[(i + 1) % WORKERS][0])
+                              for i, strip in enumerate(strips)])
+    check(abs(edges[0].mean() - 0.5) < 0.05)
+    return [1e3 * end_part(start, STEPS * WORKERS) / STEPS]
+
+
 WORKLOADS = {
     "warm-up": lambda grid, count: burst(grid, min(count, 200)),  # there is no JIT compiler to wait for
     "first-tasks": burst,
@@ -230,6 +326,10 @@ WORKLOADS = {
     "broadcast": lambda grid, count: large_input(grid, count, True),
     "results": large_results,
     "chain": chain,
+    "call": single_calls,
+    "calls": call_rate,
+    "resident-k-means": resident_k_means,
+    "stencil": stencil,
 }
 
 
