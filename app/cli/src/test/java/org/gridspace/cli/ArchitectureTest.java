@@ -9,6 +9,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -24,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.Logger;
+import org.gridspace.annotation.PublicApi;
 import org.gridspace.cli.command.BaseCommand;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.AtomicFiles;
@@ -56,6 +58,47 @@ class ArchitectureTest extends ArchitectureRules {
             "travel.LoaderObjectInputStream",
             "runs in the sandbox, or is given a filter by its subclass");
 
+    /** Entries, proxies, exceptions, results and saved failures contain these names. */
+    private static final Set<String> STORED_NAMES = Set.of(
+            "AttributeAdmin",
+            "HoldLost",
+            "RelayedManager",
+            "SpaceAddress",
+            "SpaceControl",
+            "SpaceTransactions",
+            "SerializedOptional",
+            "StageTask",
+            "SubtaskResultEntry",
+            "TaskAttempt",
+            "TaskCheckpoint");
+
+    /** The API uses these types, and they take or return its types, so a move would create a cycle. */
+    private static final Set<String> BEHIND_THE_API = Set.of(
+            "HostedGrid",
+            "LocalGridProvider",
+            "ProgressBar",
+            "ProgressMeter",
+            "SpaceClient",
+            "SpaceClients",
+            "TaskHost");
+
+    /** These parts of {@code SpaceClient} share its package-private calls with the API, and a move would make the calls public. */
+    private static final Set<String> PARTS_OF_THE_CLIENT = Set.of(
+            "BatchTake",
+            "EventCourier",
+            "HeapCalls",
+            "Held",
+            "HeldLock",
+            "HostCalls",
+            "PendingLock",
+            "PendingMatch",
+            "Renewals",
+            "ScopedSession",
+            "SpaceLocks",
+            "SpaceQueries",
+            "StandingLock",
+            "Survey");
+
     @Override
     protected JavaClasses classesToCheck() {
         return product();
@@ -79,6 +122,18 @@ class ArchitectureTest extends ArchitectureRules {
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.logging..", "org.slf4j..")
                 .check(product());
+    }
+
+    /** A new internal type belongs in an internal package, and not in one of the lists. */
+    @Test
+    void apiPackages_apartFromTheListedTypes_holdOnlyTheApi() {
+        assertThat(classesThat(type -> type.getPackageName().matches("org\\.gridspace\\.(client|grid|task|task\\.sync)")
+                        && type.isTopLevelClass()
+                        && type.getModifiers().contains(JavaModifier.PUBLIC)
+                        && !type.isAnnotatedWith(PublicApi.class)))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(STORED_NAMES, BEHIND_THE_API, PARTS_OF_THE_CLIENT)
+                        .flatMap(Set::stream)
+                        .toList());
     }
 
     @Test

@@ -27,7 +27,6 @@ final class DefaultCredentialsRule extends ArchCondition<JavaClass> {
             "RemoteSpace(SpaceAddress, SpaceControl)",
             "SpaceClient.connect(SpaceAddress)",
             "SpaceClients.shared(SpaceAddress)",
-            "SpaceProbe.isThere(SpaceAddress, Duration)",
             "SpaceTransactions(SpaceAddress)",
             "FoundSpace.of(MemberInfo)",
             "GridNetwork(List, List, String, boolean)",

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceReachability;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridUnavailable;
@@ -118,7 +117,7 @@ final class GridConnection implements AutoCloseable {
         try {
             return link != null
                     && closed.getCount() > 0
-                    && SpaceReachability.isConnected(link.space.standard().client());
+                    && link.space.standard().client().isConnected();
         } catch (RemoteException e) {
             return false;
         }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
-import org.gridspace.client.SpaceProbe;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ProcessCredentials;

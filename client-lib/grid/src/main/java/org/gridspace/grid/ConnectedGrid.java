@@ -48,6 +48,7 @@ import org.gridspace.grid.state.GridContext;
 import org.gridspace.grid.state.TaskWindow;
 import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.grid.state.WorkerPlacement;
+import org.gridspace.grid.submit.MasterWarmUp;
 import org.gridspace.grid.upload.UploadedClassPathCache;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;

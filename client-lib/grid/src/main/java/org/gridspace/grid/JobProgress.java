@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.gridspace.grid.state.ElementCounters;
 import org.gridspace.grid.state.FailureCauses;
 import org.gridspace.grid.state.TaskCounters;
+import org.gridspace.grid.terminal.StatusLine;
 import org.gridspace.grid.upload.UploadMonitor;
 import org.gridspace.job.ResultEntry;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.common.ByteSizes;
 import org.gridspace.disk.ControlGroup;
+import org.gridspace.grid.launch.ConsoleProvider;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 

@@ -12,6 +12,7 @@ import org.gridspace.grid.state.BatchAttempt;
 import org.gridspace.grid.state.ElementCounters;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.state.TaskWindow;
+import org.gridspace.grid.terminal.StatusLine;
 import org.gridspace.grid.upload.UploadMonitor;
 import org.gridspace.job.Scheduling;
 import org.gridspace.travel.batch.MapBatch;

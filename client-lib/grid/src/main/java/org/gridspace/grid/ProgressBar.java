@@ -10,6 +10,8 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.grid.terminal.StatusLine;
+import org.gridspace.grid.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**

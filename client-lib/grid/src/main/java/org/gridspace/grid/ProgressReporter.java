@@ -2,6 +2,7 @@ package org.gridspace.grid;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.Consumer;
+import org.gridspace.grid.terminal.StatusLine;
 import org.gridspace.grid.upload.UploadMonitor;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ final class ProgressReporter implements UploadMonitor.Listener {
         this.options = options;
         String label = options.label();
         boolean isTerminal = label != null && ProgressBar.isTerminal();
-        this.bar = label == null ? null : new ProgressBar(isTerminal ? Terminal.statusLine() : line, isTerminal, label);
+        this.bar =
+                label == null ? null : new ProgressBar(isTerminal ? StatusLine.onTerminal() : line, isTerminal, label);
         if (bar != null) {
             uploads.listeners().add(this);
         }

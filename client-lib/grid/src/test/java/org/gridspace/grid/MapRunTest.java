@@ -11,6 +11,7 @@ import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.terminal.StatusLine;
 import org.gridspace.job.ResultEntry.Kind;
 import org.gridspace.job.Scheduling;
 import org.junit.jupiter.api.Test;

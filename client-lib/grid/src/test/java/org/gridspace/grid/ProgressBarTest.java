@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.grid.terminal.StatusLine;
 import org.gridspace.grid.upload.UploadMonitor;
 import org.junit.jupiter.api.Test;
 

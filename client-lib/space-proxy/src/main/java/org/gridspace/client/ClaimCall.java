@@ -3,6 +3,7 @@ package org.gridspace.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.AttemptedEntry;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedEntry;

@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.session.ReplySink;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;

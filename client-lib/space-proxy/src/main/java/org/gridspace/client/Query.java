@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.consumer.QueryReach;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.ValueBounds;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import net.jini.core.entry.UnusableEntryException;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.codec.ClassVersionMismatch;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.EntryUnusable;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.client.session.ReplyFuture;
 import org.gridspace.client.session.ReplySink;

@@ -33,6 +33,7 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.client.argument.BatchArguments;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.codec.UnstorableValue;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.PolicyDenied;

@@ -3,6 +3,7 @@ package org.gridspace.client;
 import java.util.List;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.wire.LeaseKind;
 
 /**

@@ -12,6 +12,7 @@ import net.jini.core.lease.Lease;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.BatchArguments;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.chunk.BlobClient;
 import org.gridspace.client.heap.HeapCall;
 import org.gridspace.client.session.ClientConfig;
@@ -23,6 +24,7 @@ import org.gridspace.client.session.SessionSettings;
 import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.TypeCount;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.ProcessCredentials;
@@ -96,6 +98,27 @@ public final class SpaceClient implements AutoCloseable {
     /** Waits until the current session is open and returns it. */
     Session opened() throws ConnectException {
         return opened(session());
+    }
+
+    /**
+     * Returns whether the client has a connection that is not known to be broken. If its session has ended, the client
+     * starts a new one.
+     */
+    public boolean isConnected() {
+        return session().isConnected();
+    }
+
+    /**
+     * Tells the client where its space is now. The client uses the address when it next connects. Its session, leases and
+     * locks continue there unless they have expired.
+     *
+     * @throws IllegalArgumentException if the address is that of a different space
+     */
+    public void redirect(SpaceAddress address) {
+        if (!address.spaceId().equals(address().spaceId())) {
+            throw new IllegalArgumentException(address + " is not the space " + address());
+        }
+        session().prefer(address.host(), address.port());
     }
 
     private Session opened(Session awaited) throws ConnectException {

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.Verdict;

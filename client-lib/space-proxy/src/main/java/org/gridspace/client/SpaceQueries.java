@@ -8,6 +8,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.client.session.EventReceiver;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.jspecify.annotations.Nullable;
 

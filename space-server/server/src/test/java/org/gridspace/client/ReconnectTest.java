@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.session.ClientConfig;
+import org.gridspace.entry.TypeCount;
 import org.gridspace.failure.SessionLost;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;

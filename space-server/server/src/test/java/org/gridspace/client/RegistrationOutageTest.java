@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import net.jini.core.lease.Lease;
 import net.jini.core.lease.UnknownLeaseException;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;

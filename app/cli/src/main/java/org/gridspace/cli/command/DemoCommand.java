@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gridspace.cli.output.Json;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.grid.ConsoleProvider;
+import org.gridspace.grid.launch.ConsoleProvider;
 import org.gridspace.local.EmbeddedGrid;
 import org.gridspace.local.console.ConsoleStay;
 import picocli.CommandLine.Command;

@@ -17,7 +17,7 @@ import org.gridspace.examples.ExampleOption;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.ProgressBar;
 import org.gridspace.grid.ProgressMeter;
-import org.gridspace.grid.StatusLine;
+import org.gridspace.grid.terminal.StatusLine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.TypeCount;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.model.FieldEncoder;
 

@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.util.Optional;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.grid.ConsoleProvider;
+import org.gridspace.grid.launch.ConsoleProvider;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.local.console.ConsoleStay;
 import org.gridspace.local.console.LocalConsole;

@@ -2,11 +2,11 @@ package org.gridspace.cli.command;
 
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Parameters;
 

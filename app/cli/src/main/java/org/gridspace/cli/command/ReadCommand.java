@@ -2,10 +2,10 @@ package org.gridspace.cli.command;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Command;

@@ -2,9 +2,9 @@ package org.gridspace.cli.command;
 
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

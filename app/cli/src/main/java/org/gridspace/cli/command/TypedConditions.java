@@ -2,7 +2,7 @@ package org.gridspace.cli.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.client.PackedTemplate;
+import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;

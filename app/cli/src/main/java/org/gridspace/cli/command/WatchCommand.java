@@ -5,9 +5,9 @@ import net.jini.core.lease.Lease;
 import net.jini.lease.LeaseRenewalManager;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.client.argument.PackedTemplate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.DayOfWeek;
 import java.util.List;
 import org.gridspace.cli.outcome.CommandFailedException;
-import org.gridspace.client.TypeCount;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.TypeCount;
 import org.junit.jupiter.api.Test;
 
 class KnownEntryTypesTest {

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridUnavailable;
-import org.gridspace.grid.ConsoleProvider;
+import org.gridspace.grid.launch.ConsoleProvider;
 import org.gridspace.keys.Identity;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,6 @@ import org.gridspace.client.SpaceClients;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.consumer.TestHooks.RunningConsumer;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.state.TestControl;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@ import org.gridspace.disk.Os;
 import org.gridspace.disk.TreeDeleter;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.grid.ProgressBar;
-import org.gridspace.grid.StatusLine;
+import org.gridspace.grid.terminal.StatusLine;
 import org.jspecify.annotations.Nullable;
 
 /**

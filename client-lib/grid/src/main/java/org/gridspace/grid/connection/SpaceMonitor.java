@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.gridspace.client.SpaceReachability;
 import org.gridspace.grid.dispatch.SpaceLink;
 import org.gridspace.grid.state.JobContext;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ public final class SpaceMonitor {
         if (link == null || job.lifecycle().unfinished().isEmpty()) {
             return;
         }
-        if (!SpaceReachability.isConnected(link.client())) {
+        if (!link.client().isConnected()) {
             job.outage().report(new IOException("the connection is broken"));
         } else if (probe.isDone() || probed != link) {
             send(link);

@@ -2,7 +2,6 @@ package org.gridspace.grid.connection;
 
 import java.util.concurrent.RejectedExecutionException;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceReachability;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.state.JobContext;
 
@@ -23,7 +22,7 @@ public final class SpaceStateUse {
 
     public SpaceStateUse(JobContext job, SpaceClient client) {
         this.job = job;
-        this.wasReachable = SpaceReachability.isConnected(client);
+        this.wasReachable = client.isConnected();
     }
 
     /**

@@ -1,4 +1,4 @@
-/** The settings behind {@code Workers}, which gridspace-local reads. This package has no threads, and imports only the JDK. */
+/** The settings behind {@code Workers}, and the provider of a console, with which gridspace-local starts a grid. This package has no threads. */
 @Internal
 @NullMarked
 package org.gridspace.grid.launch;

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceClockEstimate;
+import org.gridspace.client.clock.SpaceClockEstimate;
 import org.gridspace.grid.naming.JobNames;
 import org.gridspace.grid.state.JobStatistics;
 import org.gridspace.grid.state.TaskCounters;

@@ -10,7 +10,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceReachability;
 import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -84,13 +83,13 @@ public final class CurrentSpace implements AutoCloseable {
 
     /** Searches for up to three seconds if the connection is known to be broken. */
     public void refresh() {
-        if (finder == null || client().isClosed() || SpaceReachability.isConnected(client()) || !search()) {
+        if (finder == null || client().isClosed() || client().isConnected() || !search()) {
             return;
         }
         long startNanos = System.nanoTime();
         do {
             LockSupport.parkNanos(this, POLL_NANOS);
-        } while (!SpaceReachability.isConnected(client())
+        } while (!client().isConnected()
                 && System.nanoTime() - startNanos < REQUEST_NANOS
                 && !Thread.currentThread().isInterrupted());
     }
@@ -137,7 +136,7 @@ public final class CurrentSpace implements AutoCloseable {
     private void onFound(SpaceAddress address) {
         SpaceClient known = client();
         if (address.spaceId().equals(known.address().spaceId())) {
-            SpaceReachability.redirect(known, address);
+            known.redirect(address);
             return;
         }
         var proxy = new RemoteSpace(address, null, known.identity());

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import org.gridspace.client.SpaceClockEstimate;
+import org.gridspace.client.clock.SpaceClockEstimate;
 import org.gridspace.job.JobDetails;
 
 /** Collects the figures of a job's {@link JobDetails}, without reading a clock for each task. Thread-safe. */

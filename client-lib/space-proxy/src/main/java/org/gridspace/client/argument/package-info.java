@@ -1,5 +1,6 @@
 /**
- * Validates and converts the arguments of the client's API, on the caller's thread. This package may import only Jini's types.
+ * Validates and converts the arguments of the client's API, on the caller's thread. This package may import
+ * {@code org.gridspace.client.session} and lower layers.
  */
 @Internal
 @NullMarked

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.grid.ConsoleProvider;
+import org.gridspace.grid.launch.ConsoleProvider;
 import org.gridspace.keys.Identity;
 import org.gridspace.webui.SingleSpaceDirectory;
 import org.gridspace.webui.http.ConsoleServer;

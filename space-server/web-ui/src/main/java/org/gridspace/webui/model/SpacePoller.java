@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceReachability;
 import org.gridspace.client.account.Problem;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
@@ -310,7 +309,7 @@ public final class SpacePoller implements AutoCloseable {
     /** Returns whether the space is connected, and answers at least late. */
     boolean isAnswering() {
         SpaceClient open = client;
-        return open != null && SpaceReachability.isConnected(open) && !silence.isSilent();
+        return open != null && open.isConnected() && !silence.isSilent();
     }
 
     /** Returns the time of day at which the last poll has succeeded, or 0 if none has. */

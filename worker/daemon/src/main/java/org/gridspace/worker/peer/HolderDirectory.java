@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import org.gridspace.client.OldestMatches;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.client.Survey;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
@@ -58,15 +58,17 @@ final class HolderDirectory {
         Query<ChunkHolderEntry> query = Query.like(ChunkHolderEntry.template(job, content))
                 .where("position")
                 .between(first, first + width - 1);
-        return OldestMatches.read(client, query, ChunkHolderEntry.MAX_SAMPLE).thenCompose(found -> {
-            if (found.size() == ChunkHolderEntry.MAX_SAMPLE && current < MAX_LEVEL) {
-                level = current + 1;
-                return sample().thenApply(narrower -> concatenate(narrower, found));
-            } else if (found.size() < ChunkHolderEntry.MAX_SAMPLE / 4 && current > 0) {
-                level = current - 1;
-            }
-            return CompletableFuture.completedFuture(found);
-        });
+        return new Survey(client)
+                .all(List.of(query), ChunkHolderEntry.MAX_SAMPLE)
+                .thenCompose(found -> {
+                    if (found.size() == ChunkHolderEntry.MAX_SAMPLE && current < MAX_LEVEL) {
+                        level = current + 1;
+                        return sample().thenApply(narrower -> concatenate(narrower, found));
+                    } else if (found.size() < ChunkHolderEntry.MAX_SAMPLE / 4 && current > 0) {
+                        level = current - 1;
+                    }
+                    return CompletableFuture.completedFuture(found);
+                });
     }
 
     private static <T> List<T> concatenate(List<T> first, List<T> second) {

@@ -17,8 +17,8 @@ import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
-import org.gridspace.task.Subtasks;
 import org.gridspace.travel.ResidentStep;
+import org.gridspace.travel.Subtasks;
 import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 

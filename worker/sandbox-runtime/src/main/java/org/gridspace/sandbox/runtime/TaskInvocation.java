@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.task.Subtasks;
 import org.gridspace.task.file.FileContent;
 import org.gridspace.travel.ResidentStep;
 import org.gridspace.travel.ResultHeader;
+import org.gridspace.travel.Subtasks;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 

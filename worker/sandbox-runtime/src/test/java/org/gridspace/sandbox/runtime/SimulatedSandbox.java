@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.code.PackedTask;
-import org.gridspace.task.Subtasks;
+import org.gridspace.travel.Subtasks;
 import org.gridspace.travel.TaskDataKey;
 
 /** Runs tasks in this process with the class loaders of a sandbox process, so that they have their own static fields. */

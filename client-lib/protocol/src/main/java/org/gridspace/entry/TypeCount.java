@@ -1,10 +1,9 @@
-package org.gridspace.client;
+package org.gridspace.entry;
 
 import org.gridspace.annotation.Internal;
-import org.gridspace.entry.EntryType;
 
 /**
- * The number of entries of one type, as reported by {@link SpaceClient#census}.
+ * The number of entries of one type, as reported by a census of a space.
  *
  * @param type an entry type that the space knows
  * @param entries the number of visible entries of that type

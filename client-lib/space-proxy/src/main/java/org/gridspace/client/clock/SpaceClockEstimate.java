@@ -1,9 +1,10 @@
-package org.gridspace.client;
+package org.gridspace.client.clock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 

@@ -1,4 +1,4 @@
-package org.gridspace.grid;
+package org.gridspace.grid.submit;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;

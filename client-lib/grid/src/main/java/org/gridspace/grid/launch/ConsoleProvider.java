@@ -1,4 +1,4 @@
-package org.gridspace.grid;
+package org.gridspace.grid.launch;
 
 import java.io.IOException;
 import java.net.URI;

@@ -1,10 +1,15 @@
-package org.gridspace.grid;
+package org.gridspace.local.inprocess;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 import net.jini.space.JavaSpace05;
 import org.gridspace.annotation.Internal;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridHandle;
+import org.gridspace.grid.GridLock;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.task.SharedObject;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.gridspace.task.sync.GridAtomicReference;

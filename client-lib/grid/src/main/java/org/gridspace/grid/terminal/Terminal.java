@@ -1,4 +1,4 @@
-package org.gridspace.grid;
+package org.gridspace.grid.terminal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FilterOutputStream;
@@ -16,7 +16,7 @@ import org.gridspace.graph.UnsafeFieldAccessor;
 import org.jspecify.annotations.Nullable;
 
 /** The terminal on this process's standard error. Its state is static, because all jobs share it. Thread-safe. */
-final class Terminal {
+public final class Terminal {
     private static final int DEFAULT_COLUMNS = 80;
     private static final long MEASUREMENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -38,7 +38,7 @@ final class Terminal {
     private Terminal() {}
 
     /** Returns whether a file descriptor of this process is a terminal on which lines can be redrawn. */
-    static boolean isOn(int descriptor) {
+    public static boolean isOn(int descriptor) {
         try {
             if ("dumb".equals(System.getenv("TERM"))) {
                 return false;
@@ -86,7 +86,7 @@ final class Terminal {
     }
 
     /** Returns the width of the terminal, which is at most a few seconds old. */
-    static synchronized int columns() {
+    public static synchronized int columns() {
         if (columns == 0 || System.nanoTime() - measuredAtNanos > MEASUREMENT_NANOS) {
             columns = Stream.of(askForColumns(), String.valueOf(System.getenv("COLUMNS")))
                     .filter(text -> text.matches("[1-9][0-9]{0,3}"))
@@ -106,12 +106,12 @@ final class Terminal {
     }
 
     /** Returns the most columns that a text may take. */
-    static int widthOf(String text) {
+    public static int widthOf(String text) {
         return text.codePoints().map(each -> each < FIRST_WIDE ? 1 : 2).sum();
     }
 
     /** Returns the longest start of a text that fits into the given columns. */
-    static String cut(String text, int width) {
+    public static String cut(String text, int width) {
         String start = text;
         while (widthOf(start) > Math.max(0, width)) {
             start = start.substring(0, start.offsetByCodePoints(start.length(), -1));

@@ -1,4 +1,4 @@
-package org.gridspace.grid;
+package org.gridspace.grid.terminal;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class StatusLine {
 
     /** Returns a status line on the current standard error. */
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // progress and task output belong on standard error
-    static StatusLine onStandardError() {
+    public static StatusLine onStandardError() {
         return on(System.err);
     }
 
@@ -62,7 +62,7 @@ public final class StatusLine {
     }
 
     /** Adds or replaces the line of a bar. */
-    void show(Object bar, String line) {
+    public void show(Object bar, String line) {
         write(() -> {
             boolean isNew = lines.put(bar, line) == null;
             if (isHidden) {
@@ -81,7 +81,7 @@ public final class StatusLine {
     }
 
     /** Leaves the line of a bar on the screen, so that further output starts below it. */
-    void keep(Object bar) {
+    public void keep(Object bar) {
         write(() -> {
             String line = lines.remove(bar);
             if (line == null) {
@@ -95,7 +95,7 @@ public final class StatusLine {
     }
 
     /** Prints complete lines above the bars. */
-    void print(String text) {
+    public void print(String text) {
         write(() -> erase() + text + draw());
     }
 
@@ -128,7 +128,7 @@ public final class StatusLine {
     }
 
     /** Wraps a stream to the same terminal, so that its text appears above the bars. They wait for the end of a line. */
-    OutputStream above(OutputStream stream) {
+    public OutputStream above(OutputStream stream) {
         return new FilterOutputStream(stream) {
             @Override
             public void write(int b) throws IOException {

@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.discovery;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -6,12 +6,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.annotation.Internal;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.MemberSocket;
 import org.gridspace.keys.NotAdmitted;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.ServerPreface;
 import org.gridspace.wire.WireFormatException;
@@ -19,8 +18,7 @@ import org.gridspace.wire.WireReader;
 import org.gridspace.wire.WireWriter;
 
 /** Checks whether a space is still running at a known address. Stateless. */
-@Internal
-public final class SpaceProbe {
+final class SpaceProbe {
     private SpaceProbe() {}
 
     /**
@@ -28,7 +26,7 @@ public final class SpaceProbe {
      * on the same port. A server that is too busy to identify itself counts as the expected space. Blocks for at most
      * the given timeout.
      */
-    public static boolean isThere(SpaceAddress space, Duration timeout, Identity identity) {
+    static boolean isThere(SpaceAddress space, Duration timeout, Identity identity) {
         long deadline = System.nanoTime() + timeout.toNanos();
         MemberCredentials keys = identity.credentials();
         try (Socket socket = keys == null ? new Socket() : new MemberSocket()) {
@@ -46,11 +44,6 @@ public final class SpaceProbe {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /** Probes a space with the default credentials of the process. */
-    public static boolean isThere(SpaceAddress space, Duration timeout) {
-        return isThere(space, timeout, ProcessCredentials.identity());
     }
 
     private static int remainingMillis(long deadline) {

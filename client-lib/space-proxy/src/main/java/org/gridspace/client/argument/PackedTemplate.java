@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.argument;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,19 +62,19 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
     }
 
     /** Returns whether this template has an order. */
-    boolean hasOrder() {
+    public boolean hasOrder() {
         return Condition.firstOrder(conditions) != null;
     }
 
     /** Returns whether some entries of the template's class may not match. */
-    boolean isSelective() {
+    public boolean isSelective() {
         return !unordered().conditions.isEmpty()
                 || Stream.of(PackedFields.unpack(entry.fields(), entry.type().fieldCount()))
                         .anyMatch(Objects::nonNull);
     }
 
     /** Returns a template with the same matches but no order. */
-    PackedTemplate unordered() {
+    public PackedTemplate unordered() {
         return hasOrder()
                 ? new PackedTemplate(
                         entry,
@@ -84,7 +84,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
     }
 
     /** Removes the orders from the templates of a match set or a registration, where the space would ignore them. */
-    static List<PackedTemplate> unordered(List<PackedTemplate> templates) {
+    public static List<PackedTemplate> unordered(List<PackedTemplate> templates) {
         return templates.stream().map(PackedTemplate::unordered).toList();
     }
 
@@ -96,7 +96,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
         return bytes;
     }
 
-    long bytes() {
+    public long bytes() {
         return 32L + entry.fields().length + conditionBytes(conditions);
     }
 
@@ -104,7 +104,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
      * Converts this template to its wire form, which refers to the type by id. The result matches all versions of the
      * class.
      */
-    EncodedTemplate numbered(int typeId, Session session) {
+    public EncodedTemplate numbered(int typeId, Session session) {
         if (isByValue && session.version() < EntryType.BY_VALUE_SINCE) {
             return new PackedTemplate(
                             entry,
@@ -128,7 +128,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
                         new Condition(condition.field(), Comparison.AT_MOST, constants.get(constants.size() - 1)));
     }
 
-    static List<EncodedTemplate> numbered(
+    public static List<EncodedTemplate> numbered(
             Collection<PackedTemplate> templates, Map<EntryType, Integer> typeIds, Session session) {
         var numbered = new ArrayList<EncodedTemplate>(templates.size());
         for (PackedTemplate template : templates) {
@@ -137,7 +137,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
         return numbered;
     }
 
-    static List<EntryType> types(Collection<PackedTemplate> templates) {
+    public static List<EntryType> types(Collection<PackedTemplate> templates) {
         var types = new ArrayList<EntryType>(templates.size());
         for (PackedTemplate template : templates) {
             types.add(template.entry().type());
@@ -145,7 +145,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions, bool
         return types;
     }
 
-    static List<PackedTemplate> checked(Collection<PackedTemplate> templates) {
+    public static List<PackedTemplate> checked(Collection<PackedTemplate> templates) {
         if (templates.isEmpty()) {
             throw new IllegalArgumentException("at least one template is required");
         }

@@ -1,4 +1,4 @@
-package org.gridspace.task;
+package org.gridspace.travel;
 
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;

@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
