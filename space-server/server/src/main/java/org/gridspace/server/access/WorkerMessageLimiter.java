@@ -6,7 +6,7 @@ import org.gridspace.vocabulary.Refusal;
 
 /**
  * Limits the number of messages that workers write for other owners' jobs: offers to run a job, and requests for a
- * job's key. Confined to the space's thread.
+ * job's key or values. Confined to the space's thread.
  */
 final class WorkerMessageLimiter {
     static final int MAX_BYTES = 8 << 10;
@@ -44,7 +44,7 @@ final class WorkerMessageLimiter {
             throw new AccessRefusedException(
                     Refusal.LIMIT,
                     caller.member()
-                            + " has written too many offers to run tasks and requests for job keys; the limits are "
+                            + " has written too many offers to run tasks and requests to masters; the limits are "
                             + factor * MAX_PER_JOB + " per job and " + factor * MAX_PER_MEMBER
                             + " in total. Try again when their leases have expired");
         }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.job.ValueRequestEntry;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.peer.ChunkStorage;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ public final class InputDownloads implements AutoCloseable {
         this.peers = peers;
         this.threads = threads;
         this.values = new ValueSweeper(this::deleteValue, threads);
-        this.requests = new ValueRequests(threads);
+        this.requests = new ValueRequests(threads, ValueRequestEntry.LEASE_MILLIS);
     }
 
     ValueRequests requests() {
@@ -149,6 +150,7 @@ public final class InputDownloads implements AutoCloseable {
     public void end(UUID job) {
         stopServing(key -> key.job.equals(job), threads);
         values.end(job);
+        requests.end(job);
     }
 
     /** Stops serving some lists, and deletes the archives that no other list needs. */

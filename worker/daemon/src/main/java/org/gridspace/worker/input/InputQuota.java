@@ -14,8 +14,10 @@ final class InputQuota {
     /** Maximum number of files and directories in all inputs of one job. */
     static final long MAX_JOB_FILES = 250_000;
 
+    /** Maximum number of inputs of all jobs. */
+    static final long MAX_INPUTS = 40_000;
+
     private static final long MAX_FILES = 1_000_000;
-    private static final long MAX_INPUTS = 40_000;
 
     private final Map<UUID, DiskUsage> byJob = new HashMap<>();
     private DiskUsage total = DiskUsage.NONE;

@@ -9,8 +9,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.chunk.BlobReference;
+import org.gridspace.common.StackTraces;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.LocalValue;
 import org.gridspace.job.ValueReplyEntry;
@@ -19,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks masters to upload the {@linkplain LocalValue local values} that this worker cannot read. Thread-safe. */
 final class ValueRequests {
-    private static final int MAX_KNOWN = 1_024;
-
     private final Executor threads;
+    private final long leaseMillis;
 
     @GuardedBy("this")
     private final SequencedMap<Question, BlobReference> known = new LinkedHashMap<>(16, 0.75f, true);
@@ -29,8 +30,10 @@ final class ValueRequests {
     /** @param key null for an untrusted task. Others could forge its reply, so that never serves a trusted task */
     record Question(UUID job, @Nullable JobKey key, LocalValue value) {}
 
-    ValueRequests(Executor threads) {
+    /** @param leaseMillis the time after which a request is repeated */
+    ValueRequests(Executor threads, long leaseMillis) {
         this.threads = threads;
+        this.leaseMillis = leaseMillis;
     }
 
     /** Returns the blob with the content of a value. It waits for the master for as long as the value is wanted. */
@@ -57,8 +60,11 @@ final class ValueRequests {
         if (!isWanted.getAsBoolean()) {
             return CompletableFuture.failedFuture(new IOException("the task has ended"));
         }
-        CompletableFuture<Optional<ValueReplyEntry>> reply = client.write(request, ValueRequestEntry.LEASE_MILLIS)
-                .thenCompose(written -> client.read(ValueReplyEntry.template(request), ValueRequestEntry.LEASE_MILLIS)
+        CompletableFuture<Optional<ValueReplyEntry>> reply = client.write(request, leaseMillis)
+                .exceptionallyCompose(failure -> isAtLimit(failure) // repeated like a request that got lost
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(failure))
+                .thenCompose(written -> client.read(ValueReplyEntry.template(request), leaseMillis)
                         .future());
         return reply.thenComposeAsync(
                 found -> found.isPresent()
@@ -67,13 +73,24 @@ final class ValueRequests {
                 threads);
     }
 
+    /** A secured space limits the requests of a member within one lease, which a job with many files can reach. */
+    private static boolean isAtLimit(Throwable failure) {
+        return RequestRefused.denialOf(failure) == null
+                && StackTraces.causes(failure).stream().anyMatch(RequestRefused.class::isInstance);
+    }
+
+    /** Forgets the replies of a job's master. */
+    synchronized void end(UUID job) {
+        known.keySet().removeIf(question -> question.job.equals(job));
+    }
+
     private synchronized CompletableFuture<BlobReference> accept(Question question, String text) {
         BlobReference blob = BlobReference.parse(text);
         if (blob == null || LocalValue.named(blob) != null) {
             return CompletableFuture.failedFuture(new IOException(text));
         }
         known.put(question, blob);
-        if (known.size() > MAX_KNOWN) {
+        if (known.size() > InputQuota.MAX_INPUTS) { // so a task need not ask for what the cache has
             known.pollFirstEntry();
         }
         return CompletableFuture.completedFuture(blob);
