@@ -24,7 +24,7 @@ final class ResultBufferFiles {
     private static final Logger LOG = System.getLogger(ResultBufferFiles.class.getName());
 
     private final List<Path> files;
-    private boolean isTrusted;
+    private boolean areKept;
     private @Nullable Boolean isOnDisk;
     private @Nullable Path lent;
 
@@ -60,18 +60,18 @@ final class ResultBufferFiles {
         return words.toString();
     }
 
-    /** Lets the process of a trusted job keep the files, and makes any other close them. Must precede the job's code. */
-    void admit(boolean isTrustedJob, FrameOutput out) throws IOException {
-        isTrusted = isTrustedJob;
+    /** Lets the process of the owner's job keep the files, and makes any other close them. Must precede the job's code. */
+    void admit(boolean isOwnJob, FrameOutput out) throws IOException {
+        areKept = isOwnJob;
         if (!files.isEmpty()) {
-            out.begin(FrameType.KEEP_BUFFERS).number(isTrusted ? 1 : 0).send();
+            out.begin(FrameType.KEEP_BUFFERS).number(areKept ? 1 : 0).send();
         }
     }
 
     /** Returns the number of a free file that the handler has linked to, or {@link SandboxProcessSettings#NO_BUFFER}. */
     int lend(@Nullable TaskRequestHandler handler) {
         lent = null;
-        for (int i = 0; i < files.size() && isTrusted && handler != null; i++) {
+        for (int i = 0; i < files.size() && areKept && handler != null; i++) {
             if (isUsable(files.get(i))) {
                 lent = handler.linkResult(files.get(i)) ? files.get(i) : null;
                 return lent == null ? SandboxProcessSettings.NO_BUFFER : i;

@@ -201,14 +201,18 @@ public final class SandboxProcess implements TaskRunner {
      * @throws SandboxProcessDiedException if the process exited, or rejected the jar, in which case it is killed
      */
     public void load(String sha256, byte[] jar, List<Path> program) throws SandboxProcessDiedException {
-        load(sha256, jar, program, null);
+        load(sha256, jar, program, null, false);
     }
 
-    /** Like {@link #load(String, byte[], List)}. A job that trusts this worker also gets its key for task data. */
-    public void load(String sha256, byte[] jar, List<Path> program, byte @Nullable [] taskDataKey)
+    /**
+     * Like {@link #load(String, byte[], List)}. A job that trusts this worker also gets its key for task data.
+     *
+     * @param isOwn whether the tasks provably come from this worker's owner, which lets them keep the buffers for results
+     */
+    public void load(String sha256, byte[] jar, List<Path> program, byte @Nullable [] taskDataKey, boolean isOwn)
             throws SandboxProcessDiedException {
         try {
-            buffers.admit(taskDataKey != null, out);
+            buffers.admit(isOwn, out);
         } catch (IOException e) {
             throw exitState.awaitDeath();
         }

@@ -66,9 +66,9 @@ class ResultBuffersIT {
         RULE.close();
     }
 
-    private SandboxProcess start(SandboxRule rule, SandboxLevel level, boolean isTrusted) throws Exception {
+    private SandboxProcess start(SandboxRule rule, SandboxLevel level, boolean isOwn) throws Exception {
         SandboxProcess process = rule.at(level).borrow();
-        process.load(JAR.sha256(), JAR.bytes(), List.of(), isTrusted ? key.taskDataKey() : null);
+        process.load(JAR.sha256(), JAR.bytes(), List.of(), key.taskDataKey(), isOwn);
         return process;
     }
 
@@ -169,7 +169,7 @@ class ResultBuffersIT {
 
     @ParameterizedTest
     @EnumSource(SandboxLevel.class)
-    void untrustedJob_always_hasNoBuffer(SandboxLevel level) throws Exception {
+    void jobOfAnotherOwner_evenIfItTrustsTheWorker_hasNoBuffer(SandboxLevel level) throws Exception {
         try (SandboxProcess process = start(RULE, level, false)) {
             assertThat(openBuffers(process)).isEmpty();
             consume(run(process, "longer"), 0, 900_000);
