@@ -253,6 +253,20 @@ class ResumeIT {
     }
 
     @Test
+    void values_thatPassAsFiles_areCachedByTheirContent_andSavedForAReplay() throws Exception {
+        copy("Local.java");
+        assertThat(run("run", "Local.java", "1").out()).isEqualTo("20000015000000");
+
+        Ended again = run("run", "Local.java", "2", "1", "word");
+
+        assertThat(again.out().lines()).containsExactly("20000025000000", "20000015000000");
+        assertThat(again.count(1)).as(again.err()).isOne();
+        Matcher hint = Pattern.compile("gridspace replay (\\S+)").matcher(again.err());
+        assertThat(hint.find()).as(again.err()).isTrue();
+        assertThat(run("replay", hint.group(1)).err()).contains("NumberFormatException", "200000word5000000");
+    }
+
+    @Test
     void each_noticesFoldersInTheCommand_butNotThatOfItsOutput() throws Exception {
         Path data =
                 Files.writeString(Files.createDirectory(folder.resolve("in")).resolve("data"), "old");

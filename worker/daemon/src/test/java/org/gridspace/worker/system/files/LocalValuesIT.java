@@ -7,6 +7,7 @@ import static org.gridspace.worker.TestGrid.PATIENCE;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.Serializable;
 import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,14 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +36,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFile;
 import org.gridspace.task.JobSpace;
+import org.gridspace.task.Subtask;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.TestGrid;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -53,6 +61,7 @@ class LocalValuesIT {
     private static final int FILE = 2_300_000;
     private static final int INPUT = 3_300_000;
     private static final int CAPTURED = 5_300_000;
+    private static final int RESULT = 4 << 17; // whole parts, which all reach the file
     private static final List<Integer> LENGTHS = List.of(BODY, BROADCAST, FILE, INPUT, CAPTURED);
 
     @TempDir
@@ -71,7 +80,25 @@ class LocalValuesIT {
         }
     }
 
-    /** Broadcasts a value to a local worker, prints what a task has read, and waits for the end of its input. */
+    /** Stops the writing of a result for good. */
+    private record Stall() implements Serializable {
+        private Object writeReplace() throws InterruptedException {
+            new CountDownLatch(1).await();
+            return this;
+        }
+    }
+
+    /** Returns a large result, whose end the first attempt never writes. */
+    private record StallsOnce() implements GridCallable<List<Object>> {
+        @Override
+        public List<Object> call() {
+            boolean isFirst = JobSpace.current().restore().isEmpty();
+            JobSpace.current().checkpoint(1);
+            return isFirst ? List.of(bytes(RESULT), new Stall()) : List.of(bytes(RESULT));
+        }
+    }
+
+    /** Broadcasts a value to a local worker, and prints what a task has read. Any input then starts a stalling task. */
     static final class Master {
         @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test reads this line
         public static void main(String[] args) throws Exception {
@@ -83,7 +110,9 @@ class LocalValuesIT {
                 Supplier<byte[]> value = pool.broadcast(bytes(CAPTURED));
                 System.out.println(
                         pool.submit(() -> Arrays.hashCode(value.get())).get());
-                System.in.read();
+                if (System.in.read() >= 0) {
+                    pool.submit(new StallsOnce()).get();
+                }
             }
         }
     }
@@ -133,11 +162,11 @@ class LocalValuesIT {
 
     /** Starts a worker that cannot see the job's folder. */
     private void startOtherWorker(boolean isTrusted) throws IOException {
-        Path state = Files.createDirectory(folder.resolve("there"));
+        Path state = Files.createTempDirectory(folder, "there");
         if (isTrusted) {
             Files.copy(folder.resolve("here/local"), state.resolve("local"));
         }
-        startWorker("there");
+        startWorker(state.toString());
     }
 
     private void killWorkers() throws InterruptedException {
@@ -204,6 +233,14 @@ class LocalValuesIT {
         assertThat(filesOf(length)).hasSize(1);
         return Files.createLink(
                 folder.resolve("watched-" + length), filesOf(length).getFirst());
+    }
+
+    /** Waits for the result of a stalling task, and checks that its file is a buffer of the sandbox process. */
+    private Path watchBuffer() throws IOException {
+        await().atMost(PATIENCE).until(() -> !filesOf(RESULT).isEmpty());
+        Path watched = watch(RESULT);
+        assertThat(otherLinks(watched)).isEqualTo(2);
+        return watched;
     }
 
     private static int otherLinks(Path watched) throws IOException {
@@ -290,6 +327,105 @@ class LocalValuesIT {
         awaitNoFiles(List.of());
     }
 
+    @Test
+    void subtask_onAnotherWorkerThanItsParent_getsTheParentsValues() throws Exception {
+        startWorker("here");
+        try (GridExecutor pool = localJob()) {
+            Supplier<byte[]> broadcast = pool.broadcast(bytes(BROADCAST));
+            GridFile file = GridFile.of(newFile(FILE));
+            GridFuture<List<Object>> parent = pool.submit(() -> {
+                Path input = JobSpace.current().input("data");
+                Subtask<List<Object>> subtask = JobSpace.current()
+                        .submit(() -> List.of(Arrays.hashCode(broadcast.get()), hashOf(file.path()), file));
+                broadcast.get();
+                while (otherLinks(input) == 1) { // waiting on the grid would let this worker run the subtask
+                    LockSupport.parkNanos(10_000_000);
+                }
+                return subtask.get();
+            });
+            Path watched = watch(BROADCAST);
+            await().atMost(PATIENCE).until(() -> otherLinks(watched) == 2);
+            startOtherWorker(true);
+            await().atMost(PATIENCE).until(() -> isOnHosts(FILE));
+            watch(INPUT); // the new link lets the parent continue
+
+            assertThat(parent.get()).containsExactly(hash(BROADCAST), hash(FILE), file);
+        }
+    }
+
+    @Test
+    void results_ofLocalRemoteAndUntrustedWorkers_reachTheirOwnTasks() throws Exception {
+        startWorker("here");
+        startOtherWorker(true);
+        startOtherWorker(false);
+        try (GridExecutor pool = grid.executor("mixed")) {
+            for (int length : List.of(RESULT, QueuedTaskEntry.MAX_BYTES)) {
+                Set<String> workers = new HashSet<>();
+                while (workers.size() < 3) {
+                    Map<Integer, GridFuture<byte[]>> round = new HashMap<>();
+                    for (int i = 0; i < 6; i++) {
+                        int own = ++length;
+                        round.put(own, pool.submit(() -> bytes(own)));
+                    }
+                    for (var each : round.entrySet()) {
+                        assertThat(Arrays.hashCode(each.getValue().get())).isEqualTo(hash(each.getKey()));
+                        workers.add(each.getValue().worker().orElseThrow());
+                    }
+                }
+            }
+        }
+        awaitNoFiles(List.of());
+    }
+
+    @Test
+    void result_whoseWorkerIsKilledWhileItIsWritten_isComputedAgain_andLeavesNoFile() throws Exception {
+        startWorker("here");
+        Path watched;
+        try (GridExecutor pool = grid.executor("stalled")) {
+            GridFuture<List<Object>> task = pool.submit(new StallsOnce());
+            watched = watchBuffer();
+            killWorkers();
+            await().atMost(PATIENCE).until(() -> otherLinks(watched) == 1);
+            startWorker("here");
+
+            assertThat(task.get()).containsExactly((Object) bytes(RESULT));
+        }
+        awaitNoFiles(List.of(watched));
+    }
+
+    @Test
+    void untrustedTask_thatKnowsTheValueOfAnotherJob_cannotReadIt() throws Exception {
+        startWorker("here");
+        try (GridExecutor pool = localJob()) {
+            Supplier<GridFile> held = pool.broadcast(GridFile.of(newFile(FILE)));
+            String name =
+                    pool.submit(() -> held.get().content().blob() + "/f/copy").get();
+            GridCallable<Integer> reading = () -> hashOf(JobSpace.current().input(name));
+            assertThat(pool.submit(reading).get()).isEqualTo(hash(FILE));
+            String original = filesOf(FILE).getFirst().toString();
+
+            System.setProperty(STATE, folder.resolve("stranger").toString());
+            try (Grid strangers = testGrid.connect();
+                    GridExecutor stranger = strangers.executor(
+                            "stranger",
+                            JobOptions.builder().input("own", newFile(BODY)).build())) {
+                assertThatThrownBy(stranger.submit(reading)::get).hasMessageContaining("no such value");
+                assertThat(stranger.submit(() -> new File(original).canRead()).get())
+                        .isFalse();
+                assertThat(stranger.submit(() -> {
+                                    Path inputs = JobSpace.current()
+                                            .input("own")
+                                            .getParent()
+                                            .getParent();
+                                    return inputs.toFile().list();
+                                })
+                                .get())
+                        .isNull();
+            }
+            Reference.reachabilityFence(held);
+        }
+    }
+
     private static boolean tryToChange(Path file) {
         try {
             file.toFile().setWritable(true);
@@ -357,16 +493,19 @@ class LocalValuesIT {
     void master_thatIsKilled_leavesNoFile() throws Exception {
         startWorker("here");
         Process master = startMaster("unlimited");
-        Path watched;
+        List<Path> watched = new ArrayList<>();
         try {
             assertThat(TestGrid.firstLine(master)).isEqualTo("" + hash(CAPTURED));
-            watched = watch(CAPTURED);
-            assertThat(otherLinks(watched)).isEqualTo(2);
+            watched.add(watch(CAPTURED));
+            assertThat(otherLinks(watched.getFirst())).isEqualTo(2);
+            master.getOutputStream().write(1);
+            master.getOutputStream().flush();
+            watched.add(watchBuffer());
         } finally {
             master.destroyForcibly().waitFor();
         }
 
-        awaitNoFiles(List.of(watched));
+        awaitNoFiles(watched);
         assertThat(folder.resolve("tmp")).isEmptyDirectory();
     }
 
