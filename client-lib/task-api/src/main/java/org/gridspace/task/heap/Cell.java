@@ -26,6 +26,8 @@ public final class Cell extends HeapObject implements Woven {
     private transient volatile long number;
     /** The thread whose changes under the monitor are not yet published. Written under this. */
     private transient volatile @Nullable Thread writer;
+    /** The number of times that a writer has published or discarded its changes. Written under this. */
+    private transient volatile int writes;
     /** This process's claim. While the cell is shared, the claim in the space counts instead, unless this one is deferred. */
     transient volatile long localClaim;
     /** The token of the cached monitor until whose return the claim is deferred, or 0. */
@@ -78,6 +80,7 @@ public final class Cell extends HeapObject implements Woven {
 
     private synchronized void endWriting() {
         if (writer == Thread.currentThread()) { // the next owner may already have begun
+            writes = writes + 1;
             writer = null;
         }
     }
@@ -164,38 +167,36 @@ public final class Cell extends HeapObject implements Woven {
 
     /** Reads the number as a volatile field is read. Enters the monitor only while a local thread changes the cell. */
     public long volatileNumber() {
-        beforeUnlockedRead();
+        int before = beforeUnlockedRead();
         long read = number;
-        return completeUnlockedRead() ? read : underMonitor(this::number);
+        return completeUnlockedRead(before) ? read : underMonitor(this::number);
     }
 
     /** Like {@link #volatileNumber}, for the result of {@link #stored}. */
     public @Nullable Object volatileValue() {
-        beforeUnlockedRead();
+        int before = beforeUnlockedRead();
         Object read = value;
-        return completeUnlockedRead() ? UnreadableSharedValue.retry(read) : underMonitor(this::stored);
+        return completeUnlockedRead(before) ? UnreadableSharedValue.retry(read) : underMonitor(this::stored);
     }
 
-    private void beforeUnlockedRead() {
+    /** Refreshes the cell, and returns the number of writes before that. */
+    private int beforeUnlockedRead() {
         ObjectNode shared = node;
         if (shared != null && shared.published) {
             shared.heap.unlockedReads().beforeRead();
         }
+        int before = writes;
         SharedMemory.read(this);
+        return before;
     }
 
     /** Returns false if the field that was read may hold a change that is not published, or was discarded. */
-    private boolean completeUnlockedRead() {
-        if (writer != null || isDiscarded()) {
+    private boolean completeUnlockedRead(int writesBefore) {
+        if (writer != null || writes != writesBefore) {
             return false;
         }
         completeRead();
         return true;
-    }
-
-    private boolean isDiscarded() {
-        ObjectNode shared = node;
-        return gridspace$old && shared != null && shared.mustReload;
     }
 
     private <T extends @Nullable Object> T underMonitor(Supplier<T> read) {

@@ -33,13 +33,12 @@ public final class MemoryOrder {
      * @throws HeapFailure if the changes cannot be published
      */
     public static void release() {
-        OF_PROCESS.releaseAllBut(null, false);
-        OF_PROCESS.expireReadsBut(null);
+        OF_PROCESS.release(false);
     }
 
     /** Like {@link #release}, for a thread that is about to give up a lock. */
     public static void releaseLock() {
-        OF_PROCESS.releaseAllBut(null, true);
+        OF_PROCESS.release(true);
     }
 
     /**
@@ -49,6 +48,12 @@ public final class MemoryOrder {
      */
     public static void acquire() {
         OF_PROCESS.acquireAllBut(null);
+    }
+
+    /** Prepares an action outside the heaps. A later unlocked read must not appear to precede it. */
+    void release(boolean endsSection) {
+        releaseAllBut(null, endsSection);
+        expireReadsBut(null);
     }
 
     synchronized void add(LocalHeap heap) {

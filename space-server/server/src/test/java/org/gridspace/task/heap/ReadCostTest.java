@@ -121,6 +121,16 @@ class ReadCostTest {
     }
 
     @Test
+    void get_afterReleasingALock_asksTheSpace() {
+        GridAtomicLong read = number(one, 1);
+        warmUp(one, read::get);
+
+        one.heap().order().release(true);
+
+        assertThat(cost(one.requests::get, read::get)).isPositive();
+    }
+
+    @Test
     void acquisition_afterManyAtomicValuesWereRead_sendsNoRequestForThem() {
         for (int heap = 1; heap <= 10; heap++) {
             GridAtomicLong number = number(one, heap);
