@@ -39,6 +39,12 @@ public final class TaskHeaps {
         return host == null ? null : host.get();
     }
 
+    /** Returns whether a value is a shared object that the space has, so that it is serialized as a mere reference. */
+    public static boolean isPublished(@Nullable Object value) {
+        ObjectNode node = value instanceof HeapObject object ? object.node : null;
+        return node != null && node.published;
+    }
+
     /** Runs the {@linkplain Cell#atEnd actions for the end} of a task whose code has returned or thrown. */
     public static void leave(Consumer<String> warnings) {
         SharedHeap.leaveAll(difference -> warnings.accept("This task " + difference));

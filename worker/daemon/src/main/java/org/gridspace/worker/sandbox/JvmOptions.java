@@ -43,6 +43,7 @@ final class JvmOptions {
             "sandbox.runtime.Job*",
             "sandbox.runtime.Task*",
             "sandbox.runtime.Program*",
+            "sandbox.runtime.grid.*",
             "sandbox.runtime.protocol.*",
             "graph.Graph*",
             "graph.Class*",

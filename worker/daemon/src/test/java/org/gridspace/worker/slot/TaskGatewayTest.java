@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -77,6 +78,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests what a compromised sandbox process can achieve by sending arbitrary requests, against a real space. */
 @Timeout(60)
 class TaskGatewayTest {
+    private static final ThreadLocal<JobSpace> CURRENT_SPACE = new ThreadLocal<>();
     private static final long SECONDS = 20;
 
     /** The sandbox process's end of the pipe. */
@@ -374,6 +376,25 @@ class TaskGatewayTest {
         await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> port.subtasks().size() == 2);
         port.kill("has ended");
         assertThatThrownBy(() -> space.submit(() -> "late")).hasMessageContaining("already ended");
+    }
+
+    @Test
+    void subtask_whoseParentHasEndedInsideAnotherTask_isNeverPublished() throws Exception {
+        var port = new GatewayPort(gateway(proven(UUID.randomUUID()), new Pipe(true)));
+        JobSpace space = new PipeSpaceFactory().of(port);
+        CURRENT_SPACE.set(space);
+        Subtask<Integer> oldest = space.submit(() -> 1);
+        await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> !port.subtasks().isEmpty());
+        space.submit(() -> CURRENT_SPACE.get().submit(() -> "orphan") != null).get();
+        CURRENT_SPACE.remove();
+        String later = String.valueOf("the later one");
+        space.submit(() -> later);
+
+        oldest.get();
+
+        await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> port.subtasks().size() == 2);
+        assertThat(port.subtasks().get(1)).asString(StandardCharsets.ISO_8859_1).contains(later);
+        port.kill("has ended");
     }
 
     /** A worker that cannot run the parent task must not take its subtask. */

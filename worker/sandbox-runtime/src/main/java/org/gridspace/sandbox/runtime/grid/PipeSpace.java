@@ -50,7 +50,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     private final UUID job;
     private final int task;
     private final AttemptGuard guard;
-    private final SubtaskPublisher publisher;
+    private final SubtaskPublisher publisher = new SubtaskPublisher();
     private final ConcurrentHashMap<String, PipeLock> locks = new ConcurrentHashMap<>();
     private @Nullable TaskFiles files; // guarded by this
 
@@ -61,9 +61,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         super(link, 0);
         this.job = job;
         this.task = task;
-        TaskRequestChannel port = link.requester().port();
-        this.guard = new AttemptGuard(this, port);
-        this.publisher = new SubtaskPublisher(!port.lineage().subtasks().isEmpty());
+        this.guard = new AttemptGuard(this, link.requester().port());
     }
 
     AttemptGuard guard() {
@@ -203,11 +201,18 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         link().requester().requireRunning();
         var mentions = new ReferencedSharedObjects();
         TaskRequestChannel port = link().requester().port();
-        PipeSubtask.Code code = send(
-                mentions,
-                () -> new PipeSubtask.Code(CheckpointAndSubtaskSerializer.subtask(task, port), Subtasks.packer()));
+        PipeSubtask.Code code = send(mentions, () -> {
+            if (UncopiedValues.includesSubtask(task)) {
+                return new PipeSubtask.Code(
+                        task,
+                        () -> mentions.writing(() -> CheckpointAndSubtaskSerializer.subtask(task, port)),
+                        Subtasks.packer());
+            }
+            byte[] bytes = CheckpointAndSubtaskSerializer.subtask(task, port);
+            return new PipeSubtask.Code(null, () -> bytes, Subtasks.packer());
+        });
         var subtask = new PipeSubtask<T>(this, code, guard.onSubmit(), () -> captured.remove(mentions));
-        if (!mentions.isEmpty()) {
+        if (code.uncopied() != null || !mentions.isEmpty()) {
             captured.add(mentions);
         }
         publisher.add(subtask);

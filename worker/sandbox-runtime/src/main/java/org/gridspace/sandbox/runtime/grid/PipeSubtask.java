@@ -4,6 +4,7 @@ import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import net.jini.core.entry.Entry;
 import org.gridspace.child.protocol.UntrustedDataException;
@@ -51,9 +52,13 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     /** The reason why it is unknown whether the subtask was written to the space. */
     private volatile @Nullable JobSpaceException uncertainty;
 
-    /** A serialized subtask, and the function that adds the static values that another process needs. */
-    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    record Code(byte[] task, UnaryOperator<byte[]> packer) {}
+    /**
+     * The code of a subtask, with its values as they were when it was submitted.
+     *
+     * @param uncopied the subtask itself if it {@linkplain UncopiedValues needs no copy}, and otherwise null
+     * @param packer adds the static values that another process needs
+     */
+    record Code(@Nullable GridCallable<?> uncopied, Supplier<byte[]> serialized, UnaryOperator<byte[]> packer) {}
 
     /** Either the returned value or the thrown exception. */
     private record Outcome(@Nullable Object value, @Nullable Throwable thrown) {}
@@ -76,7 +81,12 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
             if (isAwaited) {
                 return;
             }
-            byte[] packed = lineage.prependTo(code.packer().apply(code.task()));
+            byte[] packed;
+            try {
+                packed = lineage.prependTo(code.packer().apply(code.serialized().get()));
+            } catch (IllegalArgumentException | HeapFailure e) {
+                return; // A captured object's heap has ended since the submission, so the parent runs the subtask.
+            }
             publishedBytes = packed.length;
             try {
                 number = packed.length > QueuedTaskEntry.MAX_BYTES
@@ -195,17 +205,21 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
                 Reason.UNREADABLE, Happened.NO, "cannot deserialize the result of a subtask: " + e, e);
     }
 
-    /** Runs the subtask in this thread. The subtask and its result are copied, as they would be on another worker. */
+    /** Runs the subtask in this thread. The subtask and its result are copied, as they would be on another worker, unless no code could tell. */
     private Outcome runHere() {
+        long submitted = space.publisher().submitted();
         try {
             if (number != 0) {
                 space.guard().beforeRunning(lineage.id());
             }
             TaskRequestChannel port = space.link().requester().port();
-            Object value =
-                    port.callSubtask((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(code.task(), port));
-            Object copy = value == null
-                    ? null
+            GridCallable<?> uncopied = code.uncopied();
+            Object value = uncopied != null && number == 0 // Reading the copy checks the marks of an earlier attempt.
+                    ? uncopied.call()
+                    : port.callSubtask((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(
+                            code.serialized().get(), port));
+            Object copy = value == null || UncopiedValues.includes(value)
+                    ? value
                     : object(
                             space.send(new ReferencedSharedObjects(), () -> port.guardHooks(port.write(value), value)));
             Reference.reachabilityFence(value); // Keeps the value's shared objects alive until the copy refers to them.
@@ -214,6 +228,8 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
             throw e; // This is a failure of the process, not of the subtask.
         } catch (Throwable e) { // A task may throw anything, and every throwable is its outcome.
             return new Outcome(null, e);
+        } finally {
+            space.publisher().removeOwnSince(submitted);
         }
     }
 }

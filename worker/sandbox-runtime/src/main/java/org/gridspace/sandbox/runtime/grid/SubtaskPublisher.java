@@ -3,8 +3,8 @@ package org.gridspace.sandbox.runtime.grid;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.common.DaemonThreads;
@@ -23,13 +23,13 @@ final class SubtaskPublisher implements Runnable {
 
     private static final int MAX_WINDOW = 1_024;
 
-    /**
-     * The time until which this process is too slow to tell small subtasks from large ones. A subtask that split itself
-     * any earlier would start the next new process, and so on.
-     */
-    private static final long WARM_AT_NANOS = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    /** A thread that has submitted a subtask, and the number of earlier submissions. */
+    private record Submission(Thread thread, long index) {}
 
-    private final Set<PipeSubtask<?>> unpublished = new LinkedHashSet<>(); // Guarded by this, as is the next field.
+    /** Guarded by this, as are the next two fields. */
+    private final SequencedMap<PipeSubtask<?>, Submission> unpublished = new LinkedHashMap<>();
+
+    private long submitted;
     private boolean isRunning;
 
     /** The published subtasks that no worker is known to have taken. Confined to the thread, as are the next fields. */
@@ -37,19 +37,30 @@ final class SubtaskPublisher implements Runnable {
     /** The number of subtasks to keep on offer. */
     private int window = 1;
 
-    private long pauseNanos;
-
-    /** @param isOfSubtask whether the parent is itself a subtask */
-    SubtaskPublisher(boolean isOfSubtask) {
-        pauseNanos = Math.max(MIN_PAUSE_NANOS, isOfSubtask ? WARM_AT_NANOS - System.nanoTime() : 0);
-    }
+    private long pauseNanos = MIN_PAUSE_NANOS;
 
     synchronized void add(PipeSubtask<?> subtask) {
         if (!isRunning) {
             DaemonThreads.start("gridspace-subtasks", this);
             isRunning = true;
         }
-        unpublished.add(subtask);
+        unpublished.put(subtask, new Submission(Thread.currentThread(), submitted++));
+    }
+
+    synchronized long submitted() {
+        return submitted;
+    }
+
+    /** Forgets the subtasks that the calling thread has added since a call of {@link #submitted}, because their parent has ended. */
+    synchronized void removeOwnSince(long first) {
+        for (Iterator<Submission> all = unpublished.reversed().values().iterator(); all.hasNext(); ) {
+            Submission latest = all.next();
+            if (latest.index() < first) {
+                return;
+            } else if (latest.thread() == Thread.currentThread()) {
+                all.remove();
+            }
+        }
     }
 
     /** Forgets a subtask whose parent has asked for the result. */
@@ -71,13 +82,7 @@ final class SubtaskPublisher implements Runnable {
     }
 
     private synchronized @Nullable PipeSubtask<?> takeOldest() {
-        Iterator<PipeSubtask<?>> all = unpublished.iterator();
-        if (!all.hasNext()) {
-            return null;
-        }
-        PipeSubtask<?> oldest = all.next();
-        all.remove();
-        return oldest;
+        return unpublished.isEmpty() ? null : unpublished.pollFirstEntry().getKey();
     }
 
     /** Replaces the subtasks that are no longer on offer. Returns false if the task has ended. */
