@@ -16,6 +16,7 @@ import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.task.heap.TaskGuard;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
@@ -147,6 +148,19 @@ public final class HeapCalls implements HeapPort {
         } catch (IllegalArgumentException e) {
             throw new HeapFailure(Reason.REFUSED, String.valueOf(e.getMessage()), e);
         }
+        TaskGuard task = new HeapRequest.Sync(1, step).isBlocking() ? guard() : null;
+        if (task == null) {
+            return send(step);
+        }
+        task.countWaits(1);
+        try {
+            return send(step);
+        } finally {
+            task.countWaits(-1);
+        }
+    }
+
+    private HeapNews send(HeapStep step) {
         HeapStep asked = step;
         while (true) {
             HeapStep now = asked;

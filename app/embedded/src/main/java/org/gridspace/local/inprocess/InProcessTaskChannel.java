@@ -128,6 +128,11 @@ final class InProcessTaskChannel implements TaskRequestChannel {
         enqueue(port -> port.onRequest(copy));
     }
 
+    @Override
+    public void countWaits(int more) {
+        enqueue(port -> port.countWaits(more));
+    }
+
     private void enqueue(Message message) {
         if (!open.isFinished()) {
             queue.accept(message);

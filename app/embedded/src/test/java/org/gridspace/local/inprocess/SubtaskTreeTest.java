@@ -16,16 +16,15 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.JobSpace;
+import org.gridspace.task.Subtask;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.gridspace.task.sync.GridCountDownLatch;
+import org.gridspace.task.sync.GridCyclicBarrier;
 import org.junit.jupiter.api.Test;
 
 /** Tests that subtasks behave like threads, whether their parent or another worker runs them. */
 class SubtaskTreeTest {
     private static final int SEEDS = 25;
-    /** In an in-process grid, each parent that waits for a latch keeps its slot. */
-    private static final int MAX_PARENTS = 1 + 3 + 9 + 27;
-
     private static final long PATIENCE_SECONDS = 60;
 
     /** The tasks of an in-process grid share static fields. */
@@ -95,7 +94,7 @@ class SubtaskTreeTest {
 
     @Test
     void tree_ofEachSeed_hasTheOutcomeOfThreads() throws Exception {
-        try (Grid grid = InProcessGrid.start(MAX_PARENTS + 2);
+        try (Grid grid = InProcessGrid.start(4);
                 GridExecutor pool = grid.executor("trees")) {
             for (long seed = 1; seed <= SEEDS; seed++) {
                 assertThat(pool.submit(tree(seed, true)).get(PATIENCE_SECONDS, TimeUnit.SECONDS))
@@ -103,6 +102,42 @@ class SubtaskTreeTest {
                         .isEqualTo(tree(seed, false).call());
             }
         }
+    }
+
+    @Test
+    void subtasks_atABarrierWithMorePartiesThanSlots_allPass() throws Exception {
+        int arrivals = run(2, () -> {
+            var barrier = new GridCyclicBarrier(5);
+            List<Subtask<Integer>> parties = new ArrayList<>();
+            for (int i = 0; i < 5; i++) {
+                parties.add(JobSpace.current().submit(() -> barrier.await()));
+            }
+            int sum = 0;
+            for (Subtask<Integer> party : parties) {
+                sum += party.get();
+            }
+            return sum;
+        });
+
+        assertThat(arrivals).isEqualTo(4 + 3 + 2 + 1);
+    }
+
+    @Test
+    void subtask_inItsParent_isCopiedOnlyIfItsValuesCanChange() throws Exception {
+        List<Boolean> areCopied = run(1, () -> {
+            var shared = new GridAtomicLong();
+            JobSpace.current().submit(() -> shared.get()).get();
+            String text = "text";
+            int[] array = {1};
+            Subtask<Integer> early = JobSpace.current().submit(() -> array[0]);
+            array[0] = 2;
+            Object returned = JobSpace.current()
+                    .submit(() -> shared.get() == 0 ? text : null)
+                    .get();
+            return List.of(early.get() == 1, System.identityHashCode(returned) != System.identityHashCode(text));
+        });
+
+        assertThat(areCopied).containsExactly(true, false);
     }
 
     @Test

@@ -14,6 +14,9 @@ public interface TaskGuard {
     /** Called before a change of the task becomes visible to others. */
     void beforeChange();
 
+    /** Tells the task's worker that a thread begins (1) or ends (-1) a wait whose request bypasses that worker. */
+    default void countWaits(int more) {}
+
     /** Asks the space why the job's waits on shared state may never end. Returns null if the job has lost no task. */
     @Nullable
     String lostPartner();

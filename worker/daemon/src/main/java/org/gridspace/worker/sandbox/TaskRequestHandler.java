@@ -98,6 +98,9 @@ public interface TaskRequestHandler {
      */
     void onOutput(byte[] text, long leftOut);
 
+    /** Learns that a task in its program's process begins (1) or ends (-1) a wait for shared objects, which needs no request here. */
+    default void countWaits(int more) {}
+
     /** Receives a line that native code or another program has printed while the task was running, on any thread. */
     default void onNativeOutput(String line) {}
 

@@ -78,15 +78,21 @@ final class BlockedTaskDetector {
             return answer;
         }
         Consumer<Reply> stallCallback = stall.asks(request);
-        open.incrementAndGet();
-        onAsked.run();
+        countWaits(1);
         return reply -> {
             stallCallback.accept(reply);
-            answers.incrementAndGet();
-            open.decrementAndGet();
-            onAnswered.run();
+            countWaits(-1);
             answer.accept(reply);
         };
+    }
+
+    /** Records that a request which may block has been sent (1) or answered (-1). */
+    void countWaits(int more) {
+        if (more < 0) {
+            answers.incrementAndGet();
+        }
+        open.addAndGet(more);
+        (more < 0 ? onAnswered : onAsked).run();
     }
 
     private static boolean mayWait(Request request) {

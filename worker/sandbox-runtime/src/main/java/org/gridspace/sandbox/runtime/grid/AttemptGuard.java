@@ -106,6 +106,11 @@ public final class AttemptGuard implements TaskGuard {
         }
     }
 
+    @Override
+    public void countWaits(int more) {
+        port.countWaits(more);
+    }
+
     /** Returns a number that grows with each change that an attempt must not repeat. */
     public long changes() {
         return changes.get();

@@ -82,6 +82,9 @@ public interface TaskRequestChannel {
      */
     boolean submit(long number, byte[] task) throws InterruptedException;
 
+    /** See {@link org.gridspace.task.heap.TaskGuard#countWaits}. */
+    default void countWaits(int more) {}
+
     /** Returns whether files go to a worker. Otherwise the task runs in its program's process. */
     default boolean sendsFiles() {
         return false;
