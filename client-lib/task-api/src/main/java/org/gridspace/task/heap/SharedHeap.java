@@ -180,7 +180,9 @@ public final class SharedHeap implements AutoCloseable {
             } finally {
                 UnpublishedNodes.leave(before);
             }
-            heap.release(unpublished, List.of());
+            if (heap.watcher().hasData() || !unpublished.nodes.isEmpty() || heap.state().hasDirtyCells) {
+                heap.release(unpublished, List.of()); // otherwise the monitors of the cells have published everything
+            }
             return sent;
         }
     }
