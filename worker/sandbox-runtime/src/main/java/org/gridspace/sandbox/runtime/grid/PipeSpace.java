@@ -50,7 +50,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     private final UUID job;
     private final int task;
     private final AttemptGuard guard;
-    private final SubtaskPublisher publisher = new SubtaskPublisher();
+    private final SubtaskPublisher publisher;
     private final ConcurrentHashMap<String, PipeLock> locks = new ConcurrentHashMap<>();
     private @Nullable TaskFiles files; // guarded by this
 
@@ -61,7 +61,9 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         super(link, 0);
         this.job = job;
         this.task = task;
-        this.guard = new AttemptGuard(this, link.requester().port());
+        TaskRequestChannel port = link.requester().port();
+        this.guard = new AttemptGuard(this, port);
+        this.publisher = new SubtaskPublisher(!port.lineage().subtasks().isEmpty());
     }
 
     AttemptGuard guard() {

@@ -23,6 +23,12 @@ final class SubtaskPublisher implements Runnable {
 
     private static final int MAX_WINDOW = 1_024;
 
+    /**
+     * The time until which this process is too slow to tell small subtasks from large ones. A subtask that split itself
+     * any earlier would start the next new process, and so on.
+     */
+    private static final long WARM_AT_NANOS = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+
     /** A thread that has submitted a subtask, and the number of earlier submissions. */
     private record Submission(Thread thread, long index) {}
 
@@ -37,7 +43,12 @@ final class SubtaskPublisher implements Runnable {
     /** The number of subtasks to keep on offer. */
     private int window = 1;
 
-    private long pauseNanos = MIN_PAUSE_NANOS;
+    private long pauseNanos;
+
+    /** @param isOfSubtask whether the parent is itself a subtask */
+    SubtaskPublisher(boolean isOfSubtask) {
+        pauseNanos = Math.max(MIN_PAUSE_NANOS, isOfSubtask ? WARM_AT_NANOS - System.nanoTime() : 0);
+    }
 
     synchronized void add(PipeSubtask<?> subtask) {
         if (!isRunning) {
