@@ -3,7 +3,10 @@ package org.gridspace.grid;
 import java.io.NotSerializableException;
 import java.io.ObjectStreamException;
 import java.io.Serializable;
+import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +25,6 @@ import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.submit.JobDispatchContext;
 import org.gridspace.grid.submit.JobEntryWriter;
-import org.gridspace.grid.upload.CapturedValueStore;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.GridFunction;
@@ -82,7 +84,12 @@ final class JobResidents implements ResidentDispatch.Job {
 
         private final transient Futures futures;
         private final transient ResidentCode ownCode = new ResidentCode(code);
-        private transient ResidentDispatch.@Nullable Handle handle; // guarded by the JobResidents, as is isClosed
+
+        /** The large values of earlier calls. Many calls may share one, which takes its room in the history only once. */
+        private final transient Set<CountedBlob> counted = Collections.newSetFromMap(new WeakHashMap<>());
+
+        private transient ResidentDispatch.@Nullable Handle
+                handle; // guarded by the JobResidents, as are counted and isClosed
         private transient boolean isClosed;
 
         RemoteResident(Futures futures) {
@@ -105,7 +112,8 @@ final class JobResidents implements ResidentDispatch.Job {
                     if (isClosed) {
                         throw new RejectedExecutionException("the resident has been closed");
                     }
-                    submitter.submitCall(function, future, ownCode.ofCall(), call -> accept(kind, future, call));
+                    submitter.submitCall(
+                            function, future, ownCode.ofCall(kind != Kind.READ), call -> accept(kind, future, call));
                 }
             });
         }
@@ -115,7 +123,12 @@ final class JobResidents implements ResidentDispatch.Job {
                     ownCode.accept(context.grid().packer(), future.program(), kind == Kind.CREATE, kind == Kind.UPDATE);
             latest = new Latest(call.packed(), call.entry(), future.program());
             byte[] bytes = Objects.requireNonNull(call.entry().task);
-            var accepted = new ResidentCall(kind, call.task(), packed(bytes, call.captured()), isRepeatable);
+            long storedBytes = call.captured().blobs().stream()
+                    .filter(counted::add)
+                    .mapToLong(CountedBlob::bytes)
+                    .sum();
+            var packed = new ResidentCall.Packed(bytes, storedBytes, call.captured()::release);
+            var accepted = new ResidentCall(kind, call.task(), packed, isRepeatable);
             dispatcher.watchDeadline(call.task());
             future.onDone(done -> {
                 if (done.isCancelled()) {
@@ -141,11 +154,6 @@ final class JobResidents implements ResidentDispatch.Job {
             throw new NotSerializableException(
                     "only the program can call a resident; call it there, and let the task capture the result");
         }
-    }
-
-    private static ResidentCall.Packed packed(byte[] bytes, CapturedValueStore captured) {
-        return new ResidentCall.Packed(
-                bytes, captured.blobs().stream().mapToLong(CountedBlob::bytes).sum(), captured::release);
     }
 
     @Override
@@ -176,7 +184,10 @@ final class JobResidents implements ResidentDispatch.Job {
     @Override
     public ResidentCall.Packed pack(Object request) {
         return submitter.packRequest(
-                request, scratchFuture(), code.unchanged(), (task, captured) -> packed(task.bytes(), captured));
+                request,
+                scratchFuture(),
+                code.unchanged(),
+                (task, captured) -> new ResidentCall.Packed(task.bytes(), 0, captured::release));
     }
 
     private TaskFuture<?> scratchFuture() {

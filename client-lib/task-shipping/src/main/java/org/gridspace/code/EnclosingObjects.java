@@ -35,6 +35,7 @@ final class EnclosingObjects extends BasicInterpreter {
 
     private final List<Runnable> deferred = new ArrayList<>();
     private final Consumer<Runnable> reachable;
+    private boolean isPassedOn;
 
     /** @param reachable receives the deferred steps when an object escapes */
     EnclosingObjects(Consumer<Runnable> reachable) {
@@ -89,6 +90,11 @@ final class EnclosingObjects extends BasicInterpreter {
         }
     }
 
+    /** Returns false if the code uses the objects only to reach their fields and their own methods. */
+    boolean mayBeKept() {
+        return isPassedOn || classes.isEmpty();
+    }
+
     private void escapeIf(boolean escapes) {
         if (escapes) {
             classes.clear();
@@ -98,6 +104,7 @@ final class EnclosingObjects extends BasicInterpreter {
     }
 
     private void passAs(BasicValue value, Type type) {
+        isPassedOn |= ENCLOSING.equals(value);
         escapeIf(ENCLOSING.equals(value) && !classes.containsKey(type.getInternalName()));
     }
 
@@ -171,6 +178,7 @@ final class EnclosingObjects extends BasicInterpreter {
 
     @Override
     public void returnOperation(AbstractInsnNode instruction, BasicValue value, BasicValue expected) {
+        isPassedOn |= ENCLOSING.equals(value);
         escapeIf(ENCLOSING.equals(value) && !ENCLOSING.equals(expected));
     }
 

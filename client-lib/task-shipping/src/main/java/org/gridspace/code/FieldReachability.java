@@ -300,6 +300,10 @@ public final class FieldReachability {
         return enums;
     }
 
+    EnclosingObjects enclosing() {
+        return enclosing;
+    }
+
     /** Returns the instance fields that the task may use, in the form {@code com/acme/Main.size}. */
     public Set<String> instanceFields() {
         return instanceFields;

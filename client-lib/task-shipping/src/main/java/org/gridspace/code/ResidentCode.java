@@ -21,7 +21,7 @@ public final class ResidentCode {
 
         /** Returns the widening for a task that adds no code of the program. */
         public Widening unchanged() {
-            return new Widening(this, own -> own.and(all));
+            return new Widening(this, false, own -> own.and(all));
         }
     }
 
@@ -29,16 +29,17 @@ public final class ResidentCode {
      * Adds classes to those that a task holds.
      *
      * @param key is the same for all tasks that are likely to end up with the same classes
+     * @param ownsValues whether the task may leave its objects to later calls, whose code is not known yet
      */
-    public record Widening(Object key, UnaryOperator<TaskClasses> function) {}
+    public record Widening(Object key, boolean ownsValues, UnaryOperator<TaskClasses> function) {}
 
     public ResidentCode(OfJob job) {
         this.job = job;
     }
 
     /** Returns the widening with which to pack the next call. */
-    public Widening ofCall() {
-        return new Widening(job, own -> {
+    public Widening ofCall(boolean ownsValues) {
+        return new Widening(job, ownsValues, own -> {
             ofLastCall = own;
             return own.and(job.all);
         });

@@ -77,9 +77,14 @@ final class TaskAnalysis {
      * @param all see {@link FieldReachability#instanceFields}
      * @param needed see {@link FieldReachability#neededFields}
      * @param constants see {@link FieldReachability#constants}
+     * @param includesUnused whether the other fields are sent too, as far as they can be
      */
-    record UsedFields(Set<String> all, Set<String> needed, Map<Object, Field> constants) {
-        static final UsedFields NONE = new UsedFields(Set.of(), Set.of(), Map.of());
+    record UsedFields(Set<String> all, Set<String> needed, Map<Object, Field> constants, boolean includesUnused) {
+        static final UsedFields NONE = new UsedFields(Set.of(), Set.of(), Map.of(), false);
+
+        UsedFields withUnused() {
+            return new UsedFields(all, needed, constants, true);
+        }
     }
 
     private TaskAnalysis(
@@ -123,7 +128,8 @@ final class TaskAnalysis {
                 new UsedFields(
                         Set.copyOf(reachability.instanceFields()),
                         Set.copyOf(reachability.neededFields()),
-                        reachability.constants()),
+                        reachability.constants(),
+                        false),
                 fields,
                 shared.isShared(reachability.classes(), classes) || reachability.createsSynchronizers(),
                 reachability,
@@ -146,6 +152,11 @@ final class TaskAnalysis {
             hasOutsideEffects = new OutsideCalls(reachability()).hasEffects();
         }
         return hasOutsideEffects;
+    }
+
+    /** See {@link EnclosingObjects#mayBeKept}. */
+    boolean mayKeepEnclosing() {
+        return reachability().enclosing().mayBeKept();
     }
 
     UsedFields usedFields() {

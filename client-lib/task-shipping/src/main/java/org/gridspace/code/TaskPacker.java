@@ -159,8 +159,10 @@ public final class TaskPacker {
         LargeValueRegistry large = blobs.largeValues();
         LargeValueSelection selection = large == null ? null : new LargeValueSelection(large, rules);
         TaskAnalysis next = previous == null ? TaskAnalysis.UNKNOWN : previous.kind();
+        boolean keepsEnclosing = false;
         for (int pass = 0; pass < MAX_PASSES; pass++) {
             TaskAnalysis kind = next;
+            TaskAnalysis.UsedFields fields = keepsEnclosing ? kind.usedFields().withUnused() : kind.usedFields();
             StaticFieldCollector.FieldValues values = kind.collectFieldValues();
             String[] labels = kind.labels(shape);
             String[] librarySettings = kind.unsentFields().settings();
@@ -168,12 +170,22 @@ public final class TaskPacker {
             TaskBody body = AttachedStateCollector.write(values.others(), kind.usedFields(), rules, others -> {
                 Object[] root =
                         isWatched ? new Object[] {others, task, labels, librarySettings} : new Object[] {others, task};
-                return new TaskBody(task, root, () -> taskHooks(kind, function, rules, blobs), selection, blobs);
+                return new TaskBody(
+                        task,
+                        root,
+                        () -> hooks(fields, function, rules, blobs).advancing(kind.advancedTools()),
+                        selection,
+                        blobs);
             });
             TaskWriteHooks graph = body.hooks();
-            TaskClasses own =
-                    widening == null ? graph.classes() : widening.function().apply(graph.classes());
-            TaskClasses all = own.and(values.classes());
+            if (!keepsEnclosing && widening != null && widening.ownsValues() && graph.hasEnclosing()) {
+                keepsEnclosing = kindOf(graph.classes(), rules).mayKeepEnclosing();
+                if (keepsEnclosing) {
+                    continue;
+                }
+            }
+            TaskClasses own = graph.classes().and(values.classes());
+            TaskClasses all = widening == null ? own : widening.function().apply(own);
             next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
             if (next == kind && !kind.unsentFields().check(graph.libraryClasses(), rules) && labels != null) {
                 kind.warnings().forEach(DifferenceWarnings::report);
@@ -231,13 +243,9 @@ public final class TaskPacker {
         });
     }
 
-    private static TaskWriteHooks taskHooks(
-            TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {
-        return hooks(kind, function, rules, blobs).advancing(kind.advancedTools());
-    }
-
-    private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {
-        var hooks = new TaskWriteHooks(kind.usedFields(), rules, blobs);
+    private static TaskWriteHooks hooks(
+            TaskAnalysis.UsedFields fields, Object function, ClassShippingRules rules, BlobStore blobs) {
+        var hooks = new TaskWriteHooks(fields, rules, blobs);
         hooks.setFunction(function);
         return hooks;
     }
@@ -268,7 +276,7 @@ public final class TaskPacker {
         ClassShippingRules rules = ClassShippingRules.forTaskClass(factory.getClass());
         TaskAnalysis known = TaskAnalysis.UNKNOWN;
         for (int pass = 0; pass < MAX_PASSES; pass++) {
-            TaskWriteHooks trial = hooks(known, factory, rules, BlobStore.NONE);
+            TaskWriteHooks trial = hooks(known.usedFields(), factory, rules, BlobStore.NONE);
             store(factory, FACTORY, trial, TaskPacker::discard);
             if (trial.classes().equals(known.classes())) {
                 break;
@@ -276,7 +284,7 @@ public final class TaskPacker {
             known = kindOf(trial.classes(), rules);
         }
         known.warnings().forEach(DifferenceWarnings::report);
-        TaskWriteHooks graph = hooks(known, factory, rules, blobs);
+        TaskWriteHooks graph = hooks(known.usedFields(), factory, rules, blobs);
         var handle = new ProcessValue(UUID.randomUUID(), store(factory, FACTORY, graph, blobs), true);
         var supplier = new PublishedValue<T>(new LazyValue<T>(factory), handle, blobs.job(), graph);
         supplier.retainInTasks(graph.publishedValues());

@@ -166,6 +166,11 @@ final class TaskWriteHooks implements WriteHooks {
         return type == outerClass || enclosingClasses.contains(type);
     }
 
+    /** Returns whether the graph has an object that encloses one of its lambdas. */
+    boolean hasEnclosing() {
+        return !enclosingClasses.isEmpty();
+    }
+
     /** Writes all fields of objects that enclose a lambda, because the code that will use them is not known. */
     void sendAllFields() {
         sendsAllFields = true;
@@ -409,7 +414,9 @@ final class TaskWriteHooks implements WriteHooks {
 
     @Override
     public boolean includesField(Object holder, Class<?> owner, String field) {
-        return !enclosingClasses.contains(holder.getClass()) || usedFields.all().contains(name(owner, field));
+        return !enclosingClasses.contains(holder.getClass())
+                || usedFields.includesUnused()
+                || usedFields.all().contains(name(owner, field));
     }
 
     @Override

@@ -67,6 +67,11 @@ public interface DispatchedTask {
     /** Returns whether the task's future is done, for example because it was cancelled. */
     boolean isDone();
 
+    /** Returns whether the task's future has been cancelled. */
+    default boolean isCancelled() {
+        return false;
+    }
+
     /** Adds a human-readable line to the task's history. */
     void addHistory(String line);
 

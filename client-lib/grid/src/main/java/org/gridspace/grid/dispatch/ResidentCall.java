@@ -24,7 +24,7 @@ public final class ResidentCall implements ResidentState.Call {
     /**
      * A serialized task.
      *
-     * @param storedBytes the size of the large values that it keeps
+     * @param storedBytes the size of the large values that it is the first to keep
      * @param release frees those values
      */
     @SuppressWarnings("ArrayRecordComponent") // instances are never compared
@@ -100,6 +100,11 @@ public final class ResidentCall implements ResidentState.Call {
 
     @Override
     public boolean isCancelled() {
+        return task != null && task.isCancelled();
+    }
+
+    @Override
+    public boolean isAbandoned() {
         return task != null && task.isDone();
     }
 

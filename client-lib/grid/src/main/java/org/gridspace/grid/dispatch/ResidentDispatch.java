@@ -131,8 +131,8 @@ public final class ResidentDispatch {
                 parts.slotsEach, parts.context, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.offers = new OfferCollector(
                 parts.links, parts.id, parts.onOffers.andThen(this::onOffers), this::enqueue, this::enqueue);
-        this.exchanges =
-                new ResidentExchange.Link(job, parts, selector, byAttempt, this::enqueue, this::onExchangeEnded);
+        this.exchanges = new ResidentExchange.Link(
+                job, parts, selector, byAttempt, this::enqueue, this::onExchangeEnded, this::onNoRoom);
     }
 
     void start() {
@@ -238,9 +238,18 @@ public final class ResidentDispatch {
     }
 
     private void evict(Tenant tenant, ResidentProcess from) {
-        from.tenants.remove(tenant);
-        tenant.process = null;
+        from.remove(tenant);
         unplaced.add(tenant);
+    }
+
+    private void onNoRoom(Tenant tenant, ResidentProcess process) {
+        evict(tenant, process);
+        process.isFull = true;
+        if (candidates().isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "A resident waits for its recovery, because no worker has enough free memory; add a worker or close other residents");
+        }
     }
 
     private void place() {
@@ -275,7 +284,7 @@ public final class ResidentDispatch {
                 ofWorker.add(new ResidentProcess(worker, ofWorker.size()));
             }
             if (worker.supportsJava(job.java())) {
-                candidates.addAll(ofWorker);
+                ofWorker.stream().filter(process -> !process.isFull).forEach(candidates::add);
             }
         }
         return candidates;
@@ -294,9 +303,8 @@ public final class ResidentDispatch {
                 begin(process, new ResidentExchange(exchanges, process, tenant, tenant.state.copy(), calls));
                 return;
             } else if (tenant.state.isOver()) {
-                process.tenants.remove(tenant);
+                process.remove(tenant);
                 process.garbage.add(tenant.state.copy());
-                tenant.process = null;
                 tenants.remove(tenant);
             }
         }
@@ -323,7 +331,9 @@ public final class ResidentDispatch {
                 .map(tenant -> tenant.state
                         + (tenant.process != null
                                 ? "; on " + tenant.process.worker
-                                : unplaced.contains(tenant) ? "; waiting for a worker" : "; rebuilt at its next call"))
+                                : unplaced.contains(tenant)
+                                        ? "; waiting for a worker with free memory"
+                                        : "; rebuilt at its next call"))
                 .toList();
     }
 

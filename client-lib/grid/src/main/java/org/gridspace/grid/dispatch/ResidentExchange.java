@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.gridspace.common.Texts;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.dispatch.ResidentProcess.Tenant;
 import org.gridspace.grid.resident.ResidentState;
@@ -22,6 +25,7 @@ import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.GridFile;
 import org.gridspace.travel.ResidentStep;
 import org.gridspace.travel.ResidentStep.Kind;
+import org.gridspace.travel.value.ResidentCopies.DamagedCopyException;
 import org.gridspace.travel.value.ResidentCopies.MissingCopyException;
 import org.gridspace.travel.value.ResidentReply;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * Confined to the thread of its dispatch.
  */
 final class ResidentExchange {
+    private static final String MEMORY_LIMIT = "memory";
+
     private final Link link;
     private final ResidentProcess process;
 
@@ -54,6 +60,7 @@ final class ResidentExchange {
      * @param byAttempt the exchanges that wait for a result
      * @param own runs actions on the thread of the dispatch
      * @param onEnded called when a process is free for its next exchange
+     * @param onNoRoom called when a resident cannot be rebuilt beside the others of its process
      */
     record Link(
             ResidentDispatch.Job job,
@@ -61,7 +68,8 @@ final class ResidentExchange {
             WorkerSelector selector,
             Map<Long, ResidentExchange> byAttempt,
             Executor own,
-            Consumer<ResidentProcess> onEnded) {}
+            Consumer<ResidentProcess> onEnded,
+            BiConsumer<Tenant, ResidentProcess> onNoRoom) {}
 
     private record Sent(QueuedTaskEntry entry, TaskChannel.Attempt attempt) {}
 
@@ -255,10 +263,19 @@ final class ResidentExchange {
 
     /** Returns whether a step has no outcome of its own, so that another copy may run it. */
     private static boolean isCopyLost(ResultEntry result) {
-        return has(result, ResultEntry.Kind.THREW)
-                        && MissingCopyException.class.getName().equals(result.className)
+        return hasThrown(result, MissingCopyException.class)
                 || has(result, ResultEntry.Kind.DIED) && result.limit == null
                 || has(result, ResultEntry.Kind.STORAGE_FAILED);
+    }
+
+    private static boolean hasThrown(ResultEntry result, Class<?> type) {
+        return has(result, ResultEntry.Kind.THREW) && type.getName().equals(result.className);
+    }
+
+    /** Returns why a step has failed. The text may come from an untrusted worker. */
+    private static String reasonOf(ResultVote vote) {
+        return Texts.cleaned(
+                Objects.requireNonNullElseGet(vote.result().message, vote::describeFailure), DeathCertificate.MAX_LINE);
     }
 
     private static boolean has(ResultEntry result, ResultEntry.Kind kind) {
@@ -290,11 +307,19 @@ final class ResidentExchange {
         ResultEntry result = vote.result();
         boolean hasThrown = has(result, ResultEntry.Kind.THREW);
         ResidentReply reply = ResidentReply.decode(vote.value());
-        if (vote.isLost() || call.kind() == Kind.RESTORE && reply == null) {
-            state.onCopyLost(Objects.requireNonNullElseGet(result.message, vote::describeFailure));
+        if (reply != null && reply.haveReadsEffects()) {
+            state.keepReads();
+        }
+        if (isReplay && MEMORY_LIMIT.equals(result.limit) && process.tenants.size() > 1) {
+            state.onCopyLost(null);
+            link.onNoRoom.accept(of, process);
+        } else if (vote.isLost() || call.kind() == Kind.RESTORE && reply == null) {
+            state.onCopyLost(reasonOf(vote));
+        } else if (hasThrown(result, DamagedCopyException.class)) {
+            state.lose(reasonOf(vote));
         } else if (!hasThrown && !has(result, ResultEntry.Kind.RETURNED) && !has(result, ResultEntry.Kind.STORED)) {
             call.deliver(vote);
-            state.onAborted(vote.describeFailure(), result.limit != null && call.kind() != Kind.READ);
+            state.onAborted(vote.describeFailure());
         } else if (call.kind() == Kind.SAVE) {
             if (reply != null && reply.value() instanceof GridFile file) {
                 of.bytes = file.size();
@@ -303,12 +328,8 @@ final class ResidentExchange {
                 state.onSaveFailed();
             }
         } else if (reply == null) {
-            onFailure(
-                    state,
-                    call,
-                    vote,
-                    hasThrown ? "threw " + result.className + ": " + result.message : "returned",
-                    millis);
+            String thrown = "threw " + Objects.hash(result.className, result.message) + ".";
+            onFailure(state, call, vote, hasThrown ? thrown : "returned", millis);
         } else {
             process.heapBytes = reply.heapBytes();
             of.bytes = of.bytes < 0 ? Math.max(0, reply.bytes()) : of.bytes;
@@ -338,7 +359,7 @@ final class ResidentExchange {
             process.garbage.remove(copy);
         } else if (!tenant.state.isOver()) {
             calls.get(finished).fail(new TaskFailed(why));
-            tenant.state.onAborted(why, false);
+            tenant.state.onAborted(why);
         }
         end();
     }

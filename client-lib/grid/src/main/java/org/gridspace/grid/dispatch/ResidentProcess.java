@@ -35,6 +35,9 @@ final class ResidentProcess {
     long heapBytes = Long.MAX_VALUE;
     int unavailableTicks;
 
+    /** Whether a rebuild has run out of memory since a resident has last left. */
+    boolean isFull;
+
     /** A resident, with the master's knowledge of its place and size. */
     static final class Tenant {
         final ResidentState<ResidentCall> state;
@@ -81,6 +84,12 @@ final class ResidentProcess {
                         .thenComparingInt(process -> process.number);
         return (roomy.isEmpty() ? all : roomy)
                 .stream().min(order).filter(process -> !process.isFilling()).orElse(null);
+    }
+
+    void remove(Tenant tenant) {
+        tenants.remove(tenant);
+        tenant.process = null;
+        isFull = false;
     }
 
     private double freeBytes(double unknown) {

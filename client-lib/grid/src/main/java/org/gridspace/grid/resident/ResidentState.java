@@ -41,6 +41,7 @@ public final class ResidentState<C extends ResidentState.Call> {
     private int replayed;
 
     private boolean isUntrusted;
+    private boolean keepsReads;
     private boolean isSaving;
     /** An update that must not run twice, and that may have started. */
     private @Nullable C unrepeatable;
@@ -66,8 +67,11 @@ public final class ResidentState<C extends ResidentState.Call> {
         /** Returns false if running the call again could repeat an effect outside the resident. */
         boolean isRepeatable();
 
-        /** Returns whether the program no longer waits for the result. */
+        /** Returns whether the program has cancelled the call. */
         boolean isCancelled();
+
+        /** Returns whether the program no longer waits for the result, as after a cancellation or a deadline. */
+        boolean isAbandoned();
 
         void fail(GridException why);
 
@@ -107,9 +111,9 @@ public final class ResidentState<C extends ResidentState.Call> {
     /** Returns the next steps for the {@link #copy}, of which the first has the index {@link #steps}. */
     public List<C> next(int most) {
         while (!waiting.isEmpty()
-                && waiting.element().isCancelled()
+                && waiting.element().isAbandoned()
                 && !waiting.element().equals(unrepeatable)) {
-            drop("it was cancelled");
+            drop("it has not run in time");
         }
         if (isClosed && waiting.isEmpty()) {
             lose("it has been closed");
@@ -132,7 +136,7 @@ public final class ResidentState<C extends ResidentState.Call> {
         waiting.stream()
                 .skip(1)
                 .limit(most - 1L)
-                .takeWhile(call -> call.isRepeatable() && !call.isCancelled())
+                .takeWhile(call -> call.isRepeatable() && !call.isAbandoned())
                 .forEach(calls::add);
         return calls;
     }
@@ -168,7 +172,7 @@ public final class ResidentState<C extends ResidentState.Call> {
         faults = 0;
         unrepeatable = null;
         unsavedMillis += millis;
-        if (obstacle != null || call.kind() == Kind.READ && history.size() == 1) {
+        if (obstacle != null || call.kind() == Kind.READ && history.size() == 1 && !keepsReads) {
             call.release();
             return;
         }
@@ -182,6 +186,11 @@ public final class ResidentState<C extends ResidentState.Call> {
         } else if (isHistoryFull() && saveFailures >= MAX_SAVE_FAILURES) {
             forgetHistory("its value could not be saved, and it has had more calls than the program can keep");
         }
+    }
+
+    /** Records that reads may change the value, so that the history needs them as it needs updates. */
+    public void keepReads() {
+        keepsReads = true;
     }
 
     private void forgetHistory(@Nullable String why) {
@@ -217,28 +226,26 @@ public final class ResidentState<C extends ResidentState.Call> {
     /**
      * Records that the next step has failed in a way that leaves the state of the copy unknown, such as by exceeding a limit.
      * The owner reports that failure to the program, if the step is a waiting call, and must discard the copy.
-     *
-     * @param isFatal whether the value itself is to blame, so that the resident cannot go on without the call
      */
-    public void onAborted(String why, boolean isFatal) {
+    public void onAborted(String why) {
         if (isSaving) {
             saveFailures++;
         } else if (isReplaying()) {
             lose("its recovery has failed: " + why);
-        } else if (isFatal) {
-            waiting.remove().release();
-            lose(why);
         } else {
             drop(why);
         }
         onCopyLost(null);
     }
 
+    /** Later calls must not see a value that lacks an update, unless the program has cancelled that update. */
     private void drop(String why) {
         C call = waiting.remove();
         call.release();
         if (call.kind() == Kind.CREATE) {
             lose("its factory has not finished: " + why);
+        } else if (call.kind() == Kind.UPDATE && !call.isCancelled()) {
+            lose("an update has not finished: " + why);
         }
     }
 

@@ -39,12 +39,34 @@ class ResidentSimulationTest {
         }
     }
 
+    @Test
+    void call_thatIsAbortedOrLate_endsTheResidentOnlyIfItIsAnUpdate() {
+        for (Kind kind : List.of(Kind.READ, Kind.UPDATE)) {
+            for (boolean isLate : List.of(false, true)) {
+                var state = new ResidentState<>("resident", new Call(Kind.SAVE, 0), () -> 0, () -> MAX_HISTORY);
+                var skipped = new Call(kind, 0);
+                var later = new Call(Kind.READ, 0);
+                List.of(new Call(Kind.CREATE, 0), skipped, later).forEach(state::add);
+                state.onFinished("created", 0);
+
+                skipped.isLate = isLate;
+                state.next(1);
+                if (!isLate) {
+                    state.onAborted("the worker has refused it");
+                }
+
+                assertThat(later.isLost).as("%s, late: %s", kind, isLate).isEqualTo(kind == Kind.UPDATE);
+            }
+        }
+    }
+
     private static final class Call implements ResidentState.Call {
         final Kind kind;
         final long operand;
         boolean isSpecial;
         boolean hasEffect;
         boolean isCancelled;
+        boolean isLate;
         boolean isDone;
         boolean isLost;
         int runs;
@@ -73,6 +95,11 @@ class ResidentSimulationTest {
         @Override
         public boolean isCancelled() {
             return isCancelled;
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return isCancelled || isLate;
         }
 
         @Override

@@ -34,9 +34,16 @@ final class BroadcastCopy {
     synchronized Change afterUse(String variable) {
         long count = uses.getOrDefault(variable, 0L) + 1;
         uses.put(variable, count);
-        if (snapshot != null && Long.bitCount(count) == 1) {
-            change = change.or(snapshot.change());
+        if (Long.bitCount(count) == 1) {
+            compare();
         }
         return change;
+    }
+
+    /** Looks for a change, which {@link #afterUse} then returns. */
+    synchronized void compare() {
+        if (snapshot != null) {
+            change = change.or(snapshot.change());
+        }
     }
 }

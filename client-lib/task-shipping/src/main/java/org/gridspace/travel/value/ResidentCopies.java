@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ref.SoftReference;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.graph.GraphSnapshot;
+import org.gridspace.graph.GraphSnapshot.Change;
 import org.gridspace.task.GridFile;
 import org.gridspace.task.GridFunction;
 import org.gridspace.travel.ResidentStep;
@@ -47,16 +50,56 @@ public final class ResidentCopies {
         }
     }
 
+    /** Tells the master that the copy differs from what its updates should have made of it. */
+    public static final class DamagedCopyException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        DamagedCopyException(String why) {
+            super(why);
+        }
+    }
+
     /** One copy. Each step locks it, so that it sees the changes of the previous one on any thread. */
     private static final class Copy {
-        private final Map<Class<?>, Long> reads = new HashMap<>();
+        private final Map<Class<?>, Long> calls = new HashMap<>();
 
         /** The broadcast values that the copy may hold. Each step checks them, as if it had used them. */
         private final Set<PerProcessValueCache.Entry> held = new HashSet<>();
 
         private @Nullable Object value;
         private long steps; // guarded by the ResidentCopies
-        private boolean isChangedByRead;
+
+        /** The number of updates that have begun but not run. */
+        private final AtomicInteger openUpdates = new AtomicInteger();
+
+        /** The state that reads must preserve, if one has been checked since the last update. */
+        private SoftReference<@Nullable GraphSnapshot> beforeReads = new SoftReference<>(null);
+
+        private boolean haveReadsEffects;
+
+        /** Counts a call. A comparison reads a whole value, so only a function's first, second, fourth and so on get one. */
+        boolean isCheckDue(Object function) {
+            return Long.bitCount(calls.merge(function.getClass(), 1L, Long::sum)) == 1;
+        }
+
+        /** Tolerates changes that come with use, as in a generator or a library's cache. */
+        void compareWith(@Nullable GraphSnapshot before) {
+            Change change = before == null ? Change.NONE : before.change();
+            haveReadsEffects |= change != Change.NONE;
+            if (change == Change.DATA) {
+                throw new DamagedCopyException("a function that was passed to read has changed its value,"
+                        + " and a recovery would lose that change; pass the function to update instead");
+            }
+        }
+
+        void endReads() {
+            compareWith(beforeReads.get());
+            beforeReads.clear();
+        }
+
+        Object reply(@Nullable Object result, @Nullable Object described) {
+            return ResidentReply.encode(result, described, haveReadsEffects);
+        }
     }
 
     public ResidentCopies(PerProcessValueCache processValues, StateCodec codec) {
@@ -81,6 +124,7 @@ public final class ResidentCopies {
             throw new MissingCopyException();
         }
         copy.steps++;
+        copy.openUpdates.addAndGet(step.kind() == Kind.UPDATE ? 1 : 0);
     }
 
     /** Runs a step that has {@linkplain #begin begun}, and returns its encoded {@link ResidentReply}. */
@@ -90,7 +134,9 @@ public final class ResidentCopies {
             return null; // it has been discarded
         }
         synchronized (copy) {
-            requireUnchanged(copy);
+            if (copy.openUpdates.addAndGet(step.kind() == Kind.UPDATE ? -1 : 0) > 0) {
+                throw new DamagedCopyException("an update has failed before it could run; its future has the reason");
+            }
             processValues.used().addAll(copy.held);
             try {
                 return run(step, Objects.requireNonNull(task), copy);
@@ -106,47 +152,64 @@ public final class ResidentCopies {
         return switch (step.kind()) {
             case CREATE -> {
                 copy.value = ((Callable<?>) task).call();
-                yield ResidentReply.encode(null, copy.value);
+                yield copy.reply(null, copy.value);
             }
             case RESTORE -> {
                 GridFile file = (GridFile) task;
                 try (InputStream in = new BufferedInputStream(LargeValueFiles.open(file.path()), BUFFER_BYTES)) {
                     copy.value = codec.read(in, file.size(), !step.isUntrusted());
                 }
-                yield ResidentReply.encode(null, null);
+                yield copy.reply(null, null);
             }
             case READ, UPDATE -> {
-                Object result = step.kind() == Kind.READ ? read(task, copy) : apply(task, copy);
-                yield ResidentReply.encode(step.isReplay() ? null : result, result);
+                Object result = step.kind() == Kind.READ ? read(task, copy) : update(task, copy);
+                yield copy.reply(step.isReplay() ? null : result, result);
             }
-            case SAVE -> ResidentReply.encode(GridFile.write("resident", out -> codec.write(copy.value, out)), null);
+            case SAVE -> {
+                copy.endReads();
+                copy.calls.clear(); // the master will not keep the next reads, so they need a check
+                yield copy.reply(GridFile.write("resident", out -> codec.write(copy.value, out)), null);
+            }
             case DISCARD -> throw new MissingCopyException();
         };
     }
 
-    /** A comparison reads the whole value, so it follows only the first, second, fourth and so on of a function's calls. */
     private @Nullable Object read(Object function, Copy copy) throws Exception {
-        long count = copy.reads.merge(function.getClass(), 1L, Long::sum);
-        GraphSnapshot before = Long.bitCount(count) == 1 ? processValues.snapshot(copy.value) : null;
-        Object result;
-        try {
-            result = apply(function, copy);
-        } finally {
-            copy.isChangedByRead = before != null && before.change() == GraphSnapshot.Change.DATA;
+        if (!copy.isCheckDue(function)) {
+            return apply(function, copy);
         }
-        requireUnchanged(copy);
-        return result;
+        GraphSnapshot before = copy.beforeReads.get();
+        if (before == null) {
+            before = processValues.snapshot(copy.value);
+            copy.beforeReads = new SoftReference<>(before);
+            copy.haveReadsEffects |= before == null; // the job allows local changes
+        }
+        try {
+            return apply(function, copy);
+        } finally {
+            copy.compareWith(before);
+        }
+    }
+
+    /** Other residents may hold the same broadcast values, so a change must show before they use them. */
+    private @Nullable Object update(Object function, Copy copy) throws Exception {
+        copy.endReads();
+        try {
+            return apply(function, copy);
+        } finally {
+            if (processValues.areInUse() && copy.isCheckDue(function)) {
+                for (PerProcessValueCache.Entry each : processValues.used()) {
+                    BroadcastCopy broadcast = each.broadcastCopy();
+                    if (broadcast != null) {
+                        broadcast.compare();
+                    }
+                }
+            }
+        }
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the value may be null if its type allows that
     private static @Nullable Object apply(Object function, Copy copy) throws Exception {
         return ((GridFunction<@Nullable Object, ?>) function).apply(copy.value);
-    }
-
-    private static void requireUnchanged(Copy copy) {
-        if (copy.isChangedByRead) {
-            throw new IllegalStateException("a function that was passed to read has changed the resident's value,"
-                    + " and a recovery would lose that change; pass the function to update instead");
-        }
     }
 }

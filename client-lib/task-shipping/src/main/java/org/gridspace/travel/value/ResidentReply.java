@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param digest the digest of the call's result or of the factory's value
  * @param bytes the serialized size of that, or -1 if it cannot be serialized and so has no digest
  * @param heapBytes the most heap that the resident's process may use
+ * @param haveReadsEffects whether reads may change the value in a way that is tolerated, so that a replay needs them
  */
-public record ResidentReply(@Nullable Object value, long digest, long bytes, long heapBytes) {
-    private static final int NUMBERS = 3;
+public record ResidentReply(@Nullable Object value, long digest, long bytes, long heapBytes, boolean haveReadsEffects) {
+    private static final int NUMBERS = 4;
 
     /** Leaves out the fields that cannot be serialized, such as connections, so that the others are still compared. */
     private static final class Digester extends OutputStream implements WriteHooks {
@@ -48,7 +49,7 @@ public record ResidentReply(@Nullable Object value, long digest, long bytes, lon
     }
 
     /** Returns the encoded reply that carries one object and describes another. */
-    static Object encode(@Nullable Object value, @Nullable Object described) {
+    static Object encode(@Nullable Object value, @Nullable Object described, boolean haveReadsEffects) {
         var digester = new Digester();
         try {
             ObjectGraph.write(described, digester, digester);
@@ -56,7 +57,7 @@ public record ResidentReply(@Nullable Object value, long digest, long bytes, lon
             digester.bytes = -1;
         }
         long digest = ByteBuffer.wrap(digester.hash.digest()).getLong();
-        long[] numbers = {digest, digester.bytes, Runtime.getRuntime().maxMemory()};
+        long[] numbers = {digest, digester.bytes, Runtime.getRuntime().maxMemory(), haveReadsEffects ? 1 : 0};
         return new @Nullable Object[] {value, numbers};
     }
 
@@ -66,7 +67,7 @@ public record ResidentReply(@Nullable Object value, long digest, long bytes, lon
                         && parts.length == 2
                         && parts[1] instanceof long[] numbers
                         && numbers.length == NUMBERS
-                ? new ResidentReply(parts[0], numbers[0], numbers[1], numbers[2])
+                ? new ResidentReply(parts[0], numbers[0], numbers[1], numbers[2], numbers[3] != 0)
                 : null;
     }
 }

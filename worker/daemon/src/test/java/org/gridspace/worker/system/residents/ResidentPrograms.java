@@ -1,10 +1,16 @@
 package org.gridspace.worker.system.residents;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -19,7 +25,28 @@ final class ResidentPrograms {
     /** Set by the program, and used only by a method that the calls reach through the resident's value. */
     static double conductivity;
 
+    /** Holds code with an effect, which a call reaches only through this field. */
+    static LongConsumer log = new FileLog();
+
     private ResidentPrograms() {}
+
+    private static final class FileLog implements LongConsumer {
+        @Override
+        public void accept(long value) {
+            if (value < 0 && !new File("log").delete()) {
+                throw new IllegalStateException("there is no log");
+            }
+        }
+    }
+
+    /** A value that no worker can deserialize. */
+    static final class Unreadable implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        private void readObject(ObjectInputStream in) throws IOException {
+            throw new InvalidObjectException("unreadable");
+        }
+    }
 
     static double[] points(int part, int count) {
         return new SplittableRandom(part).doubles(count).toArray();

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.gridspace.discovery.GridMember;
@@ -176,6 +177,60 @@ class ResidentsIT {
             assertThatThrownBy(byUpdate.read(cell -> cell[0])::join)
                     .hasCauseInstanceOf(ResidentLost.class)
                     .hasMessageContaining("replayed call");
+        }
+    }
+
+    @Test
+    void recovery_keepsTheDrawsOfReads_andRepeatsNoEffectBehindAStaticField() throws Exception {
+        try (WorkerNode worker = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor("hidden")) {
+            var expected = new Random(7);
+            Resident<Random> generator = pool.resident(() -> new Random(7));
+            Resident<long[]> logged = pool.resident(() -> new long[1]);
+            assertThat(generator.read(Random::nextLong).join()).isEqualTo(expected.nextLong());
+            logged.update(cell -> {
+                ResidentPrograms.log.accept(1);
+                return cell[0] = System.nanoTime();
+            });
+            long time = logged.read(cell -> cell[0]).join();
+
+            worker.pause(true);
+            await().atMost(PATIENCE).until(() -> worker.stats().children() == 0);
+            worker.pause(false);
+
+            assertThat(generator.read(Random::nextLong).join()).isEqualTo(expected.nextLong());
+            assertThat(logged.read(cell -> cell[0]).join()).isEqualTo(time);
+        }
+    }
+
+    @Test
+    void update_thatCannotBeDeserialized_isNotSkippedSilently() throws Exception {
+        try (WorkerNode _ = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor("skipped")) {
+            Resident<List<Object>> list = pool.resident(ArrayList::new);
+            var unreadable = new ResidentPrograms.Unreadable();
+
+            assertThatThrownBy(list.update(all -> all.add(unreadable))::join).hasMessageContaining("unreadable");
+            assertThatThrownBy(list.read(List::size)::join).hasCauseInstanceOf(ResidentLost.class);
+        }
+    }
+
+    @Test
+    void recovery_withoutRoomOnTheRemainingWorker_waitsForAnother() throws Exception {
+        startWorkers(2, 64);
+        try (GridExecutor pool = grid.executor("crowded")) {
+            List<Resident<byte[]>> parts = IntStream.range(0, 4)
+                    .mapToObj(_ -> pool.resident(() -> new byte[16 << 20]))
+                    .toList();
+            parts.forEach(part -> part.read(bytes -> bytes.length).join());
+
+            testGrid.kill(testGrid.workers().getFirst());
+            List<GridFuture<Integer>> lengths =
+                    parts.stream().map(part -> part.read(bytes -> bytes.length)).toList();
+            await().atMost(PATIENCE).until(() -> pool.explain().toString().contains("free memory"));
+            startWorkers(1, 64);
+
+            assertThat(lengths.stream().map(GridFuture::join)).containsOnly(16 << 20);
         }
     }
 
