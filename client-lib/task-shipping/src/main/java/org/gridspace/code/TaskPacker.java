@@ -167,15 +167,12 @@ public final class TaskPacker {
             String[] labels = kind.labels(shape);
             String[] librarySettings = kind.unsentFields().settings();
             boolean isWatched = labels != null && (labels.length > 0 || librarySettings.length > 0);
+            Supplier<TaskWriteHooks> hooks =
+                    () -> hooks(fields, function, rules, blobs).advancing(kind.advancedTools());
             TaskBody body = AttachedStateCollector.write(values.others(), kind.usedFields(), rules, others -> {
                 Object[] root =
                         isWatched ? new Object[] {others, task, labels, librarySettings} : new Object[] {others, task};
-                return new TaskBody(
-                        task,
-                        root,
-                        () -> hooks(fields, function, rules, blobs).advancing(kind.advancedTools()),
-                        selection,
-                        blobs);
+                return new TaskBody(task, root, hooks, selection, blobs);
             });
             TaskWriteHooks graph = body.hooks();
             if (!keepsEnclosing && widening != null && widening.ownsValues() && graph.hasEnclosing()) {
@@ -203,14 +200,7 @@ public final class TaskPacker {
                 CodeJar jar = kind.jar(files);
                 graph.retainPublishedValues();
                 body.assignStreams(streams);
-                return new PackedTask(
-                        body.toEnvelope(settings.encoded(), values.constant()),
-                        jar,
-                        kind.java(),
-                        kind.usesSharedObjects(),
-                        kind.usesSpaceState(),
-                        graph.libraryClasses(),
-                        kind::outline);
+                return packed(body.toEnvelope(settings.encoded(), values.constant()), jar, kind, graph);
             }
             // Another kind uses other static fields, whose values may add more classes.
             next.createLabels(functions, rules);
@@ -218,6 +208,17 @@ public final class TaskPacker {
         throw new IllegalArgumentException(TaskDescriber.of(task)
                 + " cannot be sent to a worker: the values that it uses" + " keep changing during serialization"
                 + "; do not let other threads modify them during submit");
+    }
+
+    private static PackedTask packed(byte[] envelope, CodeJar jar, TaskAnalysis kind, TaskWriteHooks graph) {
+        return new PackedTask(
+                envelope,
+                jar,
+                kind.java(),
+                kind.usesSharedObjects(),
+                kind.usesSpaceState(),
+                graph.libraryClasses(),
+                kind::outline);
     }
 
     /**
