@@ -30,6 +30,7 @@ final class UnsendableTypes {
             "a lock from grid.lock belongs to the program that obtained it; in"
                     + " tasks, use the writeLock() of a GridReadWriteLock"
         },
+        {"org.gridspace.grid.Resident", "only the program can call a resident; let the task capture a call's result"},
         {"org.gridspace.grid.GridFuture", RESULT},
         {"java.util.concurrent.Future", RESULT},
         {"java.util.concurrent.Executor", THREADS},

@@ -1,8 +1,5 @@
 package org.gridspace.grid;
 
-import java.io.NotSerializableException;
-import java.io.ObjectStreamException;
-import java.io.Serializable;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
@@ -79,18 +76,16 @@ final class JobResidents implements ResidentDispatch.Job {
         return resident;
     }
 
-    private final class RemoteResident<T extends @Nullable Object> implements Resident<T>, Serializable {
-        private static final long serialVersionUID = 1L;
-
-        private final transient Futures futures;
-        private final transient ResidentCode ownCode = new ResidentCode(code);
+    private final class RemoteResident<T extends @Nullable Object> implements Resident<T> {
+        private final Futures futures;
+        private final ResidentCode ownCode = new ResidentCode(code);
 
         /** The large values of earlier calls. Many calls may share one, which takes its room in the history only once. */
-        private final transient Set<CountedBlob> counted = Collections.newSetFromMap(new WeakHashMap<>());
+        private final Set<CountedBlob> counted = Collections.newSetFromMap(new WeakHashMap<>());
 
-        private transient ResidentDispatch.@Nullable Handle
-                handle; // guarded by the JobResidents, as are counted and isClosed
-        private transient boolean isClosed;
+        // The JobResidents guards counted and the following fields.
+        private ResidentDispatch.@Nullable Handle handle;
+        private boolean isClosed;
 
         RemoteResident(Futures futures) {
             this.futures = futures;
@@ -148,11 +143,6 @@ final class JobResidents implements ResidentDispatch.Job {
                 isClosed = true;
                 Objects.requireNonNull(handle).close();
             }
-        }
-
-        private Object writeReplace() throws ObjectStreamException {
-            throw new NotSerializableException(
-                    "only the program can call a resident; call it there, and let the task capture the result");
         }
     }
 

@@ -87,8 +87,9 @@ public final class ResidentCopies {
             Change change = before == null ? Change.NONE : before.change();
             haveReadsEffects |= change != Change.NONE;
             if (change == Change.DATA) {
-                throw new DamagedCopyException("a function that was passed to read has changed its value,"
-                        + " and a recovery would lose that change; pass the function to update instead");
+                throw new DamagedCopyException(
+                        "a function that was passed to read has changed its value, or another"
+                                + " resident has changed a broadcast value that it holds. A recovery would lose that change; pass the function to update instead, or copy the broadcast value");
             }
         }
 
