@@ -34,7 +34,7 @@ public final class KMeansExample implements Example {
 
     @Override
     public String summary() {
-        return "Group random points into clusters, with one broadcast and one mapping per round.";
+        return "Group random points into clusters, while the points stay on the workers.";
     }
 
     @Override

@@ -1,5 +1,5 @@
 /**
- * Example that groups points into clusters, with one broadcast and one mapping per round.
+ * Example that groups points into clusters, while the points stay on the workers as residents.
  *
  * <p>The loop of {@link org.gridspace.examples.kmeans.KMeans} runs in the master, on the calling thread. The workers
  * need only the {@code java.base} module.

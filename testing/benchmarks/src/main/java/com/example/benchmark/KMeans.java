@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.gridspace.grid.GridExecutor;
 
 /**
- * Runs the algorithm of the {@code kmeans} example with the example's default options. This class and {@link Cluster}
- * repeat the example's code, because the benchmark program has only this package on its class path. Stateless.
+ * Runs the algorithm of the {@code kmeans} example with its default options, as a loop of mappings. This class and
+ * {@link Cluster} repeat code of the example, because the benchmark program has only this package on its class path. Stateless.
  */
 final class KMeans {
     private static final int POINTS = 10_000;

@@ -61,10 +61,10 @@ public enum TaskRow {
             10_000,
             TIMES_FIXED_BATCHES,
             P50),
-    /** Runs the rounds of the k-means example, each with one broadcast and one mapping. */
+    /** Runs the rounds of k-means, each with one broadcast and one mapping. */
     K_MEANS(
             "k-means",
-            "1,000 rounds of the k-means example, compared with a parallel stream",
+            "1,000 rounds of k-means with map, compared with a parallel stream",
             1_000,
             ROUND_TIME,
             OF_PARALLEL_STREAM),

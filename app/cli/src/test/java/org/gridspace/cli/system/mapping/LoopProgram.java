@@ -63,7 +63,7 @@ final class LoopProgram {
     private void cluster(GridExecutor pool) {
         long[][] points = KMeans.randomPoints(1_000, 3, 1);
         long[][] centers = KMeans.onGrid(pool, points, CLUSTERS, ROUNDS, (round, total) -> {
-            // The centers soon stop moving, and equal values share a file. These values all differ.
+            // Equal values would share a file, so these all differ.
             if (round % 5 == 0) {
                 send(
                         pool,
