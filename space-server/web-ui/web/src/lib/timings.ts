@@ -62,6 +62,12 @@ export interface SlowTask {
   outcome: string;
 }
 
+export interface Residents {
+  total: number;
+  listed: { name: string; place: string; waitingCalls: number; recoveries: number }[];
+  notes: string[];
+}
+
 export interface Timings {
   attempts: number;
   phases: Record<'waitMillis' | (typeof PHASES)[number]['key'], number>;
@@ -78,6 +84,7 @@ export interface Timings {
   names: Record<number, string>;
   /** The number of results that have come from the cache. */
   reused: number;
+  residents: Residents;
   notes: string[];
 }
 

@@ -8,6 +8,7 @@
   import JobFailures from '../parts/JobFailures.svelte';
   import JobOutput from '../parts/JobOutput.svelte';
   import JobProgress from '../parts/JobProgress.svelte';
+  import JobResidents from '../parts/JobResidents.svelte';
   import Notes from '../parts/Notes.svelte';
   import Phases from '../parts/Phases.svelte';
   import SlowestTasks from '../parts/SlowestTasks.svelte';
@@ -59,6 +60,9 @@
       <Durations durations={timings.value.durations} {runningMillis} {slowMillis} />
     </div>
     <Notes notes={[timings.value.notes.join(' ')]} problem={timings.problem} />
+  {/if}
+  {#if job.state === 'open' && timings.value?.residents.total}
+    <JobResidents residents={timings.value.residents} problem={timings.problem} />
   {/if}
   <JobFailures job={job.job} pause={2 * pause} />
   <SlowestTasks {names} tasks={timings.value?.slowest ?? []} show={(span) => stream?.reveal(span)} />

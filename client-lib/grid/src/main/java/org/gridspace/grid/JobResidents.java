@@ -23,6 +23,7 @@ import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.submit.JobDispatchContext;
 import org.gridspace.grid.submit.JobEntryWriter;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResidentReport;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.task.GridFunction;
 import org.gridspace.travel.ResidentStep.Kind;
@@ -164,6 +165,11 @@ final class JobResidents implements ResidentDispatch.Job {
     @Override
     public boolean mayBatch() {
         return !context.trusted().areInProcess();
+    }
+
+    @Override
+    public void report(ResidentReport residents) {
+        context.lifecycle().statistics().setResidents(residents);
     }
 
     @Override

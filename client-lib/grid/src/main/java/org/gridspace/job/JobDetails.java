@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.annotation.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a {@link JobDetailsEntry}: how the program submits its tasks, and why they fail. Immutable.
+ * The content of a {@link JobDetailsEntry}: how the program submits its tasks, why they fail, and where its residents are. Immutable.
  *
  * @param startMillis when the first task was sent, by the space's clock
  * @param writtenMillis the time of writing by the space's clock
@@ -19,6 +20,7 @@ import org.gridspace.annotation.Internal;
  * @param resultBytes the total size of the accepted results
  * @param failures the first {@value #MAX_CAUSES} causes of failures, in order of appearance
  * @param otherFailures the number of failures with further causes
+ * @param residents null if the job has never had a resident
  */
 @Internal
 public record JobDetails(
@@ -31,7 +33,8 @@ public record JobDetails(
         long taskBytes,
         long resultBytes,
         List<FailureCause> failures,
-        long otherFailures) {
+        long otherFailures,
+        @Nullable ResidentReport residents) {
     /** The time after which a master with unfinished tasks repeats its entry. */
     public static final long REFRESH_MILLIS = 5_000;
 
@@ -117,6 +120,9 @@ public record JobDetails(
         out.number(failures.size());
         failures.forEach(cause -> write(cause, out));
         out.amount(otherFailures);
+        if (residents != null) {
+            residents.write(out);
+        }
         JobDetailsEntry entry = JobDetailsEntry.template(job);
         entry.writtenMillis = writtenMillis;
         entry.data = out.toByteArray();
@@ -155,7 +161,8 @@ public record JobDetails(
                     in.amount(),
                     in.amount(),
                     causes(in),
-                    in.amount());
+                    in.amount(),
+                    in.remaining() == 0 ? null : ResidentReport.read(in));
             in.finish();
             return Optional.of(details);
         } catch (IOException malformed) {

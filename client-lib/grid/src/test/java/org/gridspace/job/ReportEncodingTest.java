@@ -54,7 +54,10 @@ class ReportEncodingTest {
         var machines = Collections.nCopies(JobDetails.MAX_MACHINES, new MachineCount(text, 2));
         var cause = new FailureCause(text, text, text, false, 7, 20, machines);
         var submissions = new JobDetails.Submissions(9, 1, 2, 3, 4);
-        return new JobDetails(JOB, NOW - 5, NOW, true, 3, submissions, 10, 11, Collections.nCopies(causes, cause), 12);
+        var row = new ResidentReport.Row(text, text, text, true, Integer.MAX_VALUE, Integer.MAX_VALUE, 30_000);
+        var residents = new ResidentReport(1_000, 13, 14, 15, Collections.nCopies(ResidentReport.MAX_LISTED, row));
+        return new JobDetails(
+                JOB, NOW - 5, NOW, true, 3, submissions, 10, 11, Collections.nCopies(causes, cause), 12, residents);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.HostedGrid;
 import org.gridspace.grid.naming.JobNames;
 import org.gridspace.job.JobDetails;
@@ -155,7 +156,7 @@ class JobPagesIT {
             }
         }
         var submissions = new JobDetails.Submissions(tasks, 0, 1, 0, tasks);
-        write(new JobDetails(job, start, end, true, 0, submissions, 0, 0, failures, 0).toEntry());
+        write(new JobDetails(job, start, end, true, 0, submissions, 0, 0, failures, 0, null).toEntry());
         StatusEntry status = StatusEntry.template(job);
         status.name = name;
         status.client = "Render 17 " + machine;
@@ -333,6 +334,28 @@ class JobPagesIT {
                 browser.until("the cancellation of the task", task::isCancelled);
             } finally {
                 task.cancel(true);
+            }
+        }
+    }
+
+    @Test
+    void residents_ofAnOpenJob_areListedWithWhatIsLeftOut() throws Exception {
+        try (SpaceServer idle = startSpace("idle");
+                ConsoleServer viewer = startConsole(new ServedSpace(idle));
+                HostedGrid grid = HostedGrid.around(new RemoteSpace(idle.address()), (code, program) -> {})) {
+            GridExecutor pool = grid.executor("heat");
+            try {
+                for (int i = 0; i < 60; i++) {
+                    pool.resident(() -> 1);
+                }
+                browser.open(viewer.uri() + "/#jobs/" + pool.jobId());
+                assertThat(browser.await(".residents", "of 60 residents").getText())
+                        .contains("resident 0", "waiting for a worker", "60 waiting calls");
+                assertThat(browser.violations()).isEmpty();
+                browser.driver().manage().window().setSize(Browser.PHONE);
+                assertThat(browser.overflowPixels()).isZero();
+            } finally {
+                pool.shutdownNow();
             }
         }
     }

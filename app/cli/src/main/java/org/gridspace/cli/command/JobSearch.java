@@ -10,8 +10,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.failure.GridException;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobSummary;
+import org.gridspace.webui.model.TimelineAdvisor;
+import org.gridspace.webui.timeline.ResidentList;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the jobs of several grids, and keeps the lookups of these grids open. Confined to one thread. */
@@ -99,6 +102,20 @@ final class JobSearch implements AutoCloseable {
         return Objects.requireNonNull(gridsByJob.get(job.job()))
                 .awaitSpace(job.space())
                 .proxy();
+    }
+
+    /** Returns the residents of a listed job. Returns empty if it has none, or with a warning if they cannot be read. */
+    Optional<ResidentList> residentsOf(JobSummary job) throws InterruptedException {
+        if (!job.isOpen()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(ResidentList.read(spaceOf(job), TimelineAdvisor.facts(job)))
+                    .filter(residents -> residents.total() > 0);
+        } catch (GridException e) {
+            warnings.accept("any residents of the job " + job.name() + " are missing: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Returns the grid of a listed job, unless that is the standing grid. */

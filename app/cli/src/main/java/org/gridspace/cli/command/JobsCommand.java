@@ -3,7 +3,10 @@ package org.gridspace.cli.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
@@ -14,6 +17,7 @@ import org.gridspace.webui.model.JobSummary;
 import org.gridspace.webui.model.JobVerdict;
 import org.gridspace.webui.model.TimelineAdvisor;
 import org.gridspace.webui.timeline.JobTimelines;
+import org.gridspace.webui.timeline.ResidentList;
 import org.gridspace.webui.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,6 +43,7 @@ public final class JobsCommand extends LookupCommand {
     private boolean all;
 
     private final List<String> failures = new ArrayList<>();
+    private final Map<UUID, ResidentList> residents = new LinkedHashMap<>();
 
     @Override
     public Integer call() throws Exception {
@@ -60,6 +65,8 @@ public final class JobsCommand extends LookupCommand {
                     Json.object(
                             "jobs",
                             shown,
+                            "residents",
+                            residents,
                             "programs",
                             others.stream().map(BackgroundRunRegistry.Run::json).toList()));
         } else {
@@ -75,6 +82,7 @@ public final class JobsCommand extends LookupCommand {
             search.announceLocalGrids();
             JobListing jobs = search.listing();
             for (JobSummary job : jobs.all()) {
+                search.residentsOf(job).ifPresent(found -> residents.put(job.job(), found));
                 if (!output.json() && (all || job.isOpen())) {
                     JobListing.failuresOf(job, search)
                             .forEach(line -> failures.add(jobs.shortId(job) + " " + job.name() + ": " + line));
@@ -120,7 +128,25 @@ public final class JobsCommand extends LookupCommand {
             out.println();
             failures.forEach(out::println);
         }
+        for (JobSummary job : shown) {
+            ResidentList ofJob = residents.get(job.job());
+            if (ofJob != null) {
+                out.println();
+                out.println(
+                        jobs.shortId(job) + " " + job.name() + ": " + QuantityFormat.count(ofJob.total(), "resident"));
+                print(ofJob, out);
+            }
+        }
         out.flush();
+    }
+
+    static void print(ResidentList residents, PrintWriter out) {
+        var table = new Table("NAME", "PLACE", "WAITING CALLS", "RECOVERIES");
+        for (ResidentList.Resident each : residents.listed()) {
+            table.add(each.name(), each.place(), figure(each.waitingCalls()), figure(each.recoveries()));
+        }
+        table.print(out);
+        residents.notes().forEach(out::println);
     }
 
     /** The column PROGRESS appears if the other columns do not account for all the work of a job. */

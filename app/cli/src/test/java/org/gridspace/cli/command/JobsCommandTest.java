@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.gridspace.webui.model.JobSummary;
 import org.gridspace.webui.model.JobVerdict;
+import org.gridspace.webui.timeline.ResidentList;
 import org.gridspace.webui.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,17 @@ class JobsCommandTest {
         JobsCommand.table(jobs, new JobListing(jobs)).print(new PrintWriter(text));
         List<String> cells = List.of(text.toString().lines().toList().get(1).split(" {2,}"));
         return cells.subList(4, cells.size());
+    }
+
+    @Test
+    void print_residents_hasARowForEachAndTheNotes() {
+        var resident = new ResidentList.Resident("resident 7", "1a", "elm", "on elm, worker 1a", 1_200, 2);
+        var text = new StringWriter();
+        JobsCommand.print(
+                new ResidentList(60, List.of(resident), List.of("Some are left out.")), new PrintWriter(text));
+
+        assertThat(text.toString().lines().skip(1).map(line -> line.replaceAll(" {2,}", "|")))
+                .containsExactly("resident 7|on elm, worker 1a|1,200|2", "Some are left out.");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.grid.dispatch.ResidentProcess.Tenant;
 import org.gridspace.grid.resident.ResidentState;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResidentReport;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.travel.ResidentStep.Kind;
@@ -52,6 +53,7 @@ public final class ResidentDispatch {
     private final Map<CandidateWorker, List<ResidentProcess>> processes = new LinkedHashMap<>();
     private final SequencedSet<Tenant> tenants = new LinkedHashSet<>();
     private final SequencedSet<Tenant> unplaced = new LinkedHashSet<>();
+    private final ResidentSampler sampler = new ResidentSampler(TICK_MILLIS);
     private long gridSlots = Long.MAX_VALUE;
     private long ticksWithOffers;
     private boolean isClosed;
@@ -69,6 +71,9 @@ public final class ResidentDispatch {
 
         /** Returns the number of slots that take the job's tasks. May block. */
         long slots();
+
+        /** Passes the state of the residents to those who watch the job. */
+        void report(ResidentReport residents);
 
         /** Serializes a request of the master. May block. */
         ResidentCall.Packed pack(Object request);
@@ -209,6 +214,7 @@ public final class ResidentDispatch {
         if (isClosed || parts.links.get() == null) {
             return;
         }
+        job.report(sampler.sample(tenants));
         offers.listen();
         selector.endSilentOffers();
         ticksWithOffers += selector.present().isEmpty() ? 0 : 1;

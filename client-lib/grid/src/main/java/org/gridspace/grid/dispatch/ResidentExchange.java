@@ -191,6 +191,7 @@ final class ResidentExchange {
     void onResult(TaskResultEntry whole) {
         QueuedTaskEntry entry = Objects.requireNonNull(sent).entry;
         closeAttempt(true);
+        process.machine = Objects.requireNonNullElse(whole.machine, process.machine);
         BatchResult parts =
                 entry.count == null ? new BatchResult(List.of(whole), false) : BatchResult.of(whole, entry.count);
         if (tenant == null || parts == null) {

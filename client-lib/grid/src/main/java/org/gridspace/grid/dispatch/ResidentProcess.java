@@ -32,6 +32,9 @@ final class ResidentProcess {
     @Nullable
     ResidentExchange exchange;
 
+    /** The name of the worker's machine, which its first result tells. */
+    String machine = "";
+
     long heapBytes = Long.MAX_VALUE;
     int unavailableTicks;
 

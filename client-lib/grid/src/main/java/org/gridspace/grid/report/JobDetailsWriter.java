@@ -12,6 +12,7 @@ import org.gridspace.grid.state.JobStatistics;
 import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.job.JobDetails;
 import org.gridspace.job.JobDetailsEntry;
+import org.gridspace.job.ResidentReport;
 import org.gridspace.vocabulary.DualClockTime;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class JobDetailsWriter {
     private TaskCounters.@Nullable Counts lastCounts;
     private long lastFailures;
     private long lastNames;
+    private @Nullable ResidentReport lastResidents;
     private DualClockTime writtenAt = DualClockTime.now();
 
     /** @param threads runs the writes, which may block */
@@ -58,7 +60,8 @@ final class JobDetailsWriter {
         long nanos = now.nanosSince(writtenAt);
         boolean hasChanged = !counts.equals(lastCounts)
                 || statistics.failures().total() != lastFailures
-                || statistics.names().version() != lastNames;
+                || statistics.names().version() != lastNames
+                || !Objects.equals(statistics.residents(), lastResidents);
         if (hasChanged && !isLarge) {
             return lastCounts == null || nanos > CHANGE_PAUSE_NANOS;
         }
@@ -71,6 +74,7 @@ final class JobDetailsWriter {
         lastCounts = counts;
         lastFailures = statistics.failures().total();
         lastNames = statistics.names().version();
+        lastResidents = statistics.residents();
         writtenAt = now;
         writing = writing.handle((done, failure) -> true)
                 .thenComposeAsync(ready -> clock.update(client), threads)

@@ -314,6 +314,19 @@ public final class ResidentState<C extends ResidentState.Call> {
         return steps;
     }
 
+    public String name() {
+        return name;
+    }
+
+    /** Returns the number of unfinished calls, including those that have been sent. */
+    public int waitingCalls() {
+        return waiting.size();
+    }
+
+    public int recoveries() {
+        return recoveries;
+    }
+
     /** Returns the resident's name with its numbers of waiting calls and recoveries. */
     @Override
     public String toString() {

@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.gridspace.client.clock.SpaceClockEstimate;
 import org.gridspace.job.JobDetails;
+import org.gridspace.job.ResidentReport;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the figures of a job's {@link JobDetails}, without reading a clock for each task. Thread-safe. */
 public final class JobStatistics {
@@ -14,6 +16,7 @@ public final class JobStatistics {
     private final LongAdder taskBytes = new LongAdder();
     private final LongAdder resultBytes = new LongAdder();
     private volatile long startNanos = System.nanoTime();
+    private volatile @Nullable ResidentReport residents;
 
     @GuardedBy("this")
     private int total;
@@ -70,6 +73,15 @@ public final class JobStatistics {
         resultBytes.add(bytes);
     }
 
+    public void setResidents(ResidentReport latest) {
+        residents = latest;
+    }
+
+    /** Returns the latest report on the residents, or null if the job has never had one. */
+    public @Nullable ResidentReport residents() {
+        return residents;
+    }
+
     public WorkNames names() {
         return names;
     }
@@ -95,6 +107,7 @@ public final class JobStatistics {
                 taskBytes.sum(),
                 resultBytes.sum(),
                 failures.causes(),
-                failures.others());
+                failures.others(),
+                residents);
     }
 }

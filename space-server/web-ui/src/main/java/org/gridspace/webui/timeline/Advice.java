@@ -29,11 +29,15 @@ public record Advice(String kind, String says, String evidence, String remedy) {
     /** A few tasks take much longer than the others. */
     public static final String STRAGGLERS = "stragglers";
 
+    /** One resident has calls while the others have none. */
+    public static final String SLOW_RESIDENT = "slow-resident";
+
     /** A consumer has ended with failed attempts. This finding replaces the verdict that the job has failed. */
     public static final String FAILED_ATTEMPTS = "failed-attempts";
     /** The tasks are so short that handling them costs more than running them. */
     public static final String SMALL_TASKS = "small-tasks";
 
     /** The kinds that only say how a working job could be faster. */
-    public static final Set<String> ABOUT_EFFICIENCY = Set.of(GET_IN_LOOP, MOVING_DATA, STRAGGLERS, SMALL_TASKS);
+    public static final Set<String> ABOUT_EFFICIENCY =
+            Set.of(GET_IN_LOOP, MOVING_DATA, STRAGGLERS, SLOW_RESIDENT, SMALL_TASKS);
 }

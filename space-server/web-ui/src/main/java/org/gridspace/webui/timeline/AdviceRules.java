@@ -75,7 +75,7 @@ final class AdviceRules {
                         FailingMachineRule.apply(timeline, details),
                         getInLoop,
                         movingData,
-                        StragglerRule.apply(job, timeline, usesMap()),
+                        SlowResidentRule.apply(job, timeline).or(() -> StragglerRule.apply(job, timeline, usesMap())),
                         isExplained ? Optional.<Advice>empty() : smallTasks(),
                         workerLost(isRecent ? List.of() : lost))
                 .flatMap(Optional::stream)
@@ -174,6 +174,7 @@ final class AdviceRules {
         long tasks = totals.durations.total();
         double median = totals.durations.quantile(0.5);
         if (usesMap()
+                || details.residents() != null // a mapping cannot replace their calls
                 || Math.min(totals.returned, details.submissions().total()) < MIN_SMALL_TASKS
                 || median >= SMALL_TASK_MILLIS
                 || totals.computeMillis / tasks >= 2 * SMALL_TASK_MILLIS) {

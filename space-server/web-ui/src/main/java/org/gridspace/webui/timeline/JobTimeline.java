@@ -38,6 +38,7 @@ final class JobTimeline {
     private static final int LANE_BYTES = 450; // with a running attempt
     private static final int WORKER_BYTES = 900;
     private static final int CAUSE_BYTES = 12_000;
+    private static final int RESIDENTS_BYTES = 20_000;
     private static final int BASE_BYTES = 10_000;
     private static final int NAMES_FACTOR = 4; // for each encoded byte
 
@@ -254,7 +255,8 @@ final class JobTimeline {
                 + (long) bars * BAR_BYTES
                 + (long) lanes * LANE_BYTES
                 + (long) workers.size() * WORKER_BYTES
-                + (details == null ? 0 : (long) details.failures().size() * CAUSE_BYTES);
+                + (details == null ? 0 : (long) details.failures().size() * CAUSE_BYTES)
+                + (details == null || details.residents() == null ? 0 : RESIDENTS_BYTES);
     }
 
     /** Returns sentences that say which timings are missing. */

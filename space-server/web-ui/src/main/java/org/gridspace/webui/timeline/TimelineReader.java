@@ -53,7 +53,7 @@ final class TimelineReader {
         if ((isSettled && !job.isOpen()) || Math.abs(nowMillis - lastCallMillis) < MIN_INTERVAL_MILLIS) {
             return;
         }
-        read(space, job, ask(space, new Question.Time(), Answer.Time.class).nowMillis(), () -> termMillis(space));
+        read(space, job, spaceMillis(space), () -> termMillis(space));
         lastCallMillis = nowMillis;
     }
 
@@ -128,6 +128,11 @@ final class TimelineReader {
             entries.limit(2 * TimingEntry.MAX_PER_SPACE)
                     .forEach(entry -> TimingReport.of(entry).ifPresentOrElse(consumer, timeline::addMalformed));
         }
+    }
+
+    /** Returns the current time by the space's clock. */
+    static long spaceMillis(RemoteSpace space) {
+        return ask(space, new Question.Time(), Answer.Time.class).nowMillis();
     }
 
     private static long termMillis(RemoteSpace space) {

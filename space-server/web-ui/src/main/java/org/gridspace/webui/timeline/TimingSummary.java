@@ -30,6 +30,7 @@ public record TimingSummary(
         Map<Integer, String> names,
         long reused,
         List<Machine> machines,
+        ResidentList residents,
         List<Advice> advice,
         List<String> notes) {
     private static final int MAX_SLOWEST = 10;
@@ -83,6 +84,7 @@ public record TimingSummary(
                 timeline.names().tasks(),
                 timeline.names().reused(),
                 machines.values().stream().limit(MAX_MACHINES).toList(),
+                ResidentList.of(job, timeline),
                 AdviceRules.apply(job, timeline),
                 notes);
     }

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.job.JobDetails;
+import org.gridspace.job.ResidentReport;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -55,6 +56,26 @@ class AdviceRulesTest {
                 none(
                         "large tasks that run long",
                         job().on("elm").carrying(2 * MB, 9, 20).run(100, 200)));
+    }
+
+    private static ResidentReport residents(int total, long aloneMillis, long sampledMillis) {
+        var row = new ResidentReport.Row("resident 3", "1a", "elm", false, 1, 0, aloneMillis);
+        return new ResidentReport(total, 1, 0, sampledMillis, List.of(row));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> apply_residents_namesTheOneThatTheOthersWaitFor() {
+        return Stream.of(
+                only(
+                        Advice.SLOW_RESIDENT,
+                        usual().on("elm").as(RUNNING).run(1, 24_000).open(1).residents(residents(8, 24_000, 30_000)),
+                        "resident 3 (on elm",
+                        "24 s of the last 30 s",
+                        "8 residents"),
+                none("two that take turns", usual().open(1).residents(residents(2, 15_000, 30_000))),
+                none("a short wait", usual().open(1).residents(residents(8, 3_000, 3_000))),
+                none("the others have ended", usual().open(1).residents(residents(1, 24_000, 30_000))),
+                none("many short calls", job().evenly(5_000, 0.1).residents(residents(8, 0, 30_000))));
     }
 
     /** Returns a job whose task 0 is stalled on elm, according to a report at 30 s. */

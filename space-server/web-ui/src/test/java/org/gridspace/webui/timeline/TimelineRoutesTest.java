@@ -88,6 +88,7 @@ class TimelineRoutesTest {
         assertThat(timings.at("/durations/medianMillis").asDouble()).isEqualTo(50);
         assertThat(timings.at("/slowest/0/outcome").asText()).isEqualTo("returned");
         assertThat(timings.at("/slowest/0").toString()).doesNotContainIgnoringCase("cold");
+        assertThat(timings.get("residents")).hasToString("{\"total\":0,\"listed\":[],\"notes\":[]}");
         assertThat(json("/failures").at("/groups/0/trace").asText()).isEqualTo("no file");
         assertThat(json("/output?task=3").get("lines").isArray()).isTrue();
     }

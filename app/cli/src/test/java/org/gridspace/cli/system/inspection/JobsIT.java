@@ -30,6 +30,7 @@ import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.grid.Resident;
 import org.gridspace.testkit.PortReservations;
 import org.gridspace.testkit.SmallClassPath;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +106,32 @@ class JobsIT {
             Launched unknown = gridspace("cancel", "talsk");
             assertThat(unknown.process().exitValue()).isEqualTo(1);
             assertThat(unknown.err()).containsExactly("gridspace cancel: job 'talsk' not found; did you mean 'talks'?");
+        }
+    }
+
+    @Test
+    void jobs_residentThatTheOthersWaitFor_isListedAndNamed() throws Exception {
+        try (Grid master = Grid.connect(grid.uri());
+                GridExecutor pool = master.executor("talks")) {
+            Resident<Integer> idle = pool.resident(() -> 0);
+            Resident<Integer> slow = pool.resident(() -> 1);
+            idle.read(number -> number).join();
+            slow.read(number -> new Talk(number).call());
+            try {
+                await().atMost(PATIENCE)
+                        .until(() -> job("jobs").at("/verdict/cause").asText().equals("slow-resident"));
+
+                assertThat(gridspace("jobs").out())
+                        .anyMatch(line -> line.contains("wait for resident 1 (on "))
+                        .anyMatch(line -> line.matches("resident 0 +on .+, worker \\w{8} +0 +0"))
+                        .anyMatch(line -> line.matches("resident 1 +on .+, worker \\w{8} +1 +0"));
+                JsonNode listed = new ObjectMapper()
+                        .readTree(String.join("", gridspace("jobs", "--json").out()))
+                        .at("/residents/" + pool.jobId() + "/listed");
+                assertThat(listed.findValuesAsText("waitingCalls")).containsExactly("0", "1");
+            } finally {
+                pool.shutdownNow();
+            }
         }
     }
 
