@@ -295,6 +295,15 @@ export interface Verdict {
   checks: Check[];
 }
 
+/** The lasting record of one owner's results under quorums. */
+export interface OwnerRecord {
+  owner: string;
+  agreed: number;
+  outvoted: number;
+  excluded: boolean;
+  says: string;
+}
+
 /** The CPU time in milliseconds that one owner has used on all workers. */
 export interface OwnerShare {
   owner: string;

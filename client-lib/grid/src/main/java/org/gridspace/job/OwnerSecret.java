@@ -57,6 +57,12 @@ public final class OwnerSecret {
         return keys == null ? localFile() : keys.folder().path().resolve(CredentialsDirectory.OWNER);
     }
 
+    /** Returns the folder for the records that the user of the given secret file leaves to later processes. */
+    public static Path stateFolder(Path secret) {
+        Path beside = secret.resolveSibling("");
+        return PrivateFiles.isSharedByAnotherUser(beside) ? UserFolder.gridspaceDirectory() : beside;
+    }
+
     /** Returns the path of the secret that belongs to the default credentials of the process. */
     public static Path defaultFile() {
         return file(ProcessCredentials.identity());

@@ -22,6 +22,9 @@ public record Share(Owner owner, int weight, long recentMillis, long totalMillis
     /** The worker registration attribute that lists the shares, one per line. */
     public static final String ATTRIBUTE = "shares";
 
+    /** The folder with the files of shares and votes, below the {@linkplain OwnerSecret#stateFolder state folder}. */
+    public static final String FOLDER = "shares";
+
     /** The maximum number of shares in a registration. */
     public static final int MOST = 32;
 

@@ -8,8 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.gridspace.disk.PrivateFiles;
-import org.gridspace.disk.UserFolder;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.Share;
 import org.gridspace.worker.share.UsageLedger;
 import org.gridspace.worker.share.UsageLedgerFile;
@@ -32,13 +31,9 @@ final class LedgerPersister {
     /** Loads the ledger. A worker that is private to one program does not persist its ledger. */
     LedgerPersister(WorkerConfig config) {
         ledger = new UsageLedger(config.lending().weights());
-        file = config.alone() ? null : open(stateFolder(config).resolve("shares"), ledger);
-    }
-
-    /** Returns the directory for the files that a worker leaves to its successors. */
-    static Path stateFolder(WorkerConfig config) {
-        Path beside = config.secret().resolveSibling("");
-        return PrivateFiles.isSharedByAnotherUser(beside) ? UserFolder.gridspaceDirectory() : beside;
+        file = config.alone()
+                ? null
+                : open(OwnerSecret.stateFolder(config.secret()).resolve(Share.FOLDER), ledger);
     }
 
     private static @Nullable UsageLedgerFile open(Path folder, UsageLedger ledger) {

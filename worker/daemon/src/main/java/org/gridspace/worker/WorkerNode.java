@@ -32,6 +32,7 @@ import org.gridspace.disk.UserFolder;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
+import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.Share;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.keys.Identity;
@@ -155,7 +156,7 @@ public final class WorkerNode implements AutoCloseable {
                 Owner.ATTRIBUTE,
                 Owner.of(config.network().identity().credentials(), admission.owner())
                         .told());
-        Path records = config.alone() ? UserFolder.cache() : LedgerPersister.stateFolder(config);
+        Path records = config.alone() ? UserFolder.cache() : OwnerSecret.stateFolder(config.secret());
         var journal = new CrashJournal(
                 records.resolve("running"),
                 CrashJournal.currentBoot(),

@@ -13,6 +13,9 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
+import org.gridspace.job.OwnerRecord;
+import org.gridspace.job.VoteHistoryFile;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.OwnerUsageSummary;
 import picocli.CommandLine.Command;
@@ -23,12 +26,15 @@ import picocli.CommandLine.Command;
  */
 @Command(
         name = "shares",
+        subcommands = SharesForgetCommand.class,
         header = "Show how much worker CPU time each owner has used.",
         description = {
             "List the CPU time that each worker has spent on each owner's tasks. OF LATE is recent"
                     + " usage, which halves every five minutes and determines whose task runs next. PART is the"
                     + " owner's percentage of recent usage. IN ALL is total usage. OWED is the time that the"
-                    + " worker owes the owner in return for the elapsed time of tasks on that owner's workers."
+                    + " worker owes the owner in return for the elapsed time of tasks on that owner's workers.",
+            "In a secured grid, also list what this machine's programs have recorded about each owner's results under a"
+                    + " quorum: how many agreed, how many were outvoted, and whether the owner is excluded."
         })
 public final class SharesCommand extends LookupCommand {
     @Override
@@ -46,8 +52,9 @@ public final class SharesCommand extends LookupCommand {
         List<OwnerUsageSummary> all = OwnerUsageSummary.ofAll(workers.stream()
                 .map(worker -> GridWorker.of(worker.address(), worker.attributes()))
                 .toList());
+        List<OwnerRecord> records = VoteHistoryFile.recordsOf(ProcessCredentials.identity());
         if (output.json()) {
-            Json.print(out(), Json.object("shares", each, "all", all));
+            Json.print(out(), Json.object("shares", each, "all", all, "records", records));
         } else if (each.isEmpty()) {
             out().println(
                             workers.isEmpty()
@@ -72,6 +79,7 @@ public final class SharesCommand extends LookupCommand {
                     .map(worker -> name(worker) + " is not taking tasks: "
                             + worker.attributes().get(JobNeeds.RESTING))
                     .forEach(line -> out().println(Texts.cleaned(line, DeathCertificate.MAX_LINE)));
+            OwnerRecordTable.print(records, out());
         }
         out().flush();
         return ExitCode.DONE.number();

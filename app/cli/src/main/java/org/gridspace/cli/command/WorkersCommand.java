@@ -5,6 +5,9 @@ import java.util.List;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.job.OwnerRecord;
+import org.gridspace.job.VoteHistoryFile;
+import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.webui.model.GridMonitor;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.WorkerSummary;
@@ -17,7 +20,7 @@ import picocli.CommandLine.Command;
         header = "List the workers of a grid.",
         description = {
             "List each worker with its machine, owner, state, busy slots and sandbox level. Also show why a worker is"
-                    + " paused, and what its machine lacks for a stronger sandbox."
+                    + " paused, and what its machine lacks for a stronger sandbox. Then list the records of the owners' results, as `gridspace shares` does."
         })
 public final class WorkersCommand extends LookupCommand {
     /** The time to wait for the spaces, whose task leases show which slots are busy. */
@@ -32,12 +35,16 @@ public final class WorkersCommand extends LookupCommand {
                 var monitor = new GridMonitor(grid.consoleSpaces(), JobAdvisor.NONE, PATIENCE)) {
             workers = grid.workers().isEmpty() ? List.of() : monitor.view().workers();
         }
+        List<OwnerRecord> records = VoteHistoryFile.recordsOf(ProcessCredentials.identity());
         if (output.json()) {
-            Json.print(out(), Json.object("workers", workers));
+            Json.print(out(), Json.object("workers", workers, "records", records));
         } else if (workers.isEmpty()) {
             out().println("The grid has no workers. Start one with `gridspace worker`.");
         } else {
             print(workers);
+        }
+        if (!output.json()) {
+            OwnerRecordTable.print(records, out());
         }
         out().flush();
         return ExitCode.DONE.number();

@@ -103,6 +103,7 @@ final class AssignmentDispatch implements TaskDispatch {
     private void poll() {
         isPolling = !scheduler.isEmpty();
         if (!isPolling) {
+            scheduler.recorder().flush();
             return;
         }
         schedule(POLL_MILLIS, this::poll);
@@ -191,6 +192,7 @@ final class AssignmentDispatch implements TaskDispatch {
         isClosed = true;
         thread.shutdown();
         offers.close();
+        scheduler.recorder().flush();
         SpaceLink link = links.get();
         return link == null
                 ? CompletableFuture.completedFuture(null)

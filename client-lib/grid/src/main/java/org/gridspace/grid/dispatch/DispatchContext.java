@@ -1,12 +1,14 @@
 package org.gridspace.grid.dispatch;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 
@@ -25,6 +27,9 @@ public interface DispatchContext {
 
     /** Returns whether owners prove who they are, so that the space can keep each owner's queue from the others. */
     boolean isSecured();
+
+    /** Returns the file with the lasting records of the grid's owners, or empty if owners are not authenticated. */
+    Optional<VoteHistoryFile> votes();
 
     /** Returns the name of the queue that only trusted workers can use. */
     String trustedQueue();

@@ -1,8 +1,14 @@
 package org.gridspace.grid.dispatch;
 
+import java.util.function.Function;
 import org.gridspace.job.Owner;
+import org.gridspace.job.OwnerRecord;
+import org.jspecify.annotations.Nullable;
 
-/** Tracks how often the results of one owner's workers agreed with those of other owners in a job. */
+/**
+ * Tracks how often the results of one owner's workers agreed with those of other owners in a job. The owner's lasting record
+ * can only make the job more careful.
+ */
 final class OwnerReputation {
     /**
      * Number of consecutive agreements after which fewer results are checked. An owner that falsifies one result in
@@ -11,20 +17,16 @@ final class OwnerReputation {
     private static final int GOOD_STREAK = 100;
 
     private static final double MIN_CHECK_RATE = 0.2;
-    private static final int MAX_OUTVOTED = 3;
-
-    /**
-     * Number of agreements for which one more wrong result is tolerated, since hardware also makes occasional errors.
-     */
-    private static final int AGREEMENTS_PER_TOLERATED_ERROR = 1_000;
 
     private final Owner owner;
+    private final Function<Owner, @Nullable OwnerRecord> records;
     private int agreed;
     private int streak;
     private int outvoted;
     private int unchecked;
 
-    OwnerReputation(Owner owner) {
+    OwnerReputation(Owner owner, Function<Owner, @Nullable OwnerRecord> records) {
+        this.records = records;
         this.owner = owner;
     }
 
@@ -48,17 +50,23 @@ final class OwnerReputation {
 
     /** Returns the fraction of the owner's results that should be checked, from 0 to 1. */
     double checkRate() {
-        return outvoted > 0 || streak < GOOD_STREAK ? 1 : Math.max(MIN_CHECK_RATE, (double) GOOD_STREAK / streak);
+        return wasOutvoted() || streak < GOOD_STREAK ? 1 : Math.max(MIN_CHECK_RATE, (double) GOOD_STREAK / streak);
     }
 
     /** Returns whether the owner's workers get only one task at a time and are ranked last. */
     boolean isSuspect() {
-        return outvoted > 0 && streak < GOOD_STREAK;
+        return wasOutvoted() && streak < GOOD_STREAK;
+    }
+
+    private boolean wasOutvoted() {
+        OwnerRecord lasting = records.apply(owner);
+        return outvoted > 0 || lasting != null && lasting.outvoted() > 0;
     }
 
     /** Returns whether the owner's workers get no more tasks. */
     boolean isExcluded() {
-        return outvoted >= MAX_OUTVOTED + agreed / AGREEMENTS_PER_TOLERATED_ERROR;
+        OwnerRecord lasting = records.apply(owner);
+        return OwnerRecord.areTooMany(outvoted, agreed) || lasting != null && lasting.excluded();
     }
 
     /** Returns a human-readable summary line. */

@@ -2,6 +2,7 @@ package org.gridspace.grid.dispatch;
 
 import java.util.List;
 import java.util.Locale;
+import org.gridspace.job.Owner;
 
 /**
  * Counts the result checks, disagreements and extra runs of a job that uses a quorum, that is, requires the workers of
@@ -9,13 +10,15 @@ import java.util.Locale;
  */
 final class QuorumStats {
     private final int quorum;
+    private final VoteRecorder recorder;
     private long agreed;
     private long unchecked;
     private long disputed;
     private long undecided;
     private long runs;
 
-    QuorumStats(int quorum) {
+    QuorumStats(int quorum, VoteRecorder recorder) {
+        this.recorder = recorder;
         this.quorum = quorum;
     }
 
@@ -27,8 +30,13 @@ final class QuorumStats {
         undecided++;
     }
 
-    /** Records the decision on a task and updates the reputation of the owners that agreed or were outvoted. */
-    void recordDecision(List<TaskState.Ballot> agreeing, List<TaskState.Ballot> outvoted) {
+    /**
+     * Records the decision on a task and updates the reputation of the owners that agreed or were outvoted.
+     *
+     * @param refuted those of the outvoted ballots that also count in other jobs
+     */
+    void recordDecision(
+            List<TaskState.Ballot> agreeing, List<TaskState.Ballot> outvoted, List<TaskState.Ballot> refuted) {
         if (agreeing.size() < quorum) {
             unchecked++;
             agreeing.forEach(ballot -> ballot.from().reputation().recordUnchecked());
@@ -39,6 +47,11 @@ final class QuorumStats {
             disputed += outvoted.isEmpty() ? 0 : 1;
             agreeing.forEach(ballot -> ballot.from().reputation().agreed());
             outvoted.forEach(ballot -> ballot.from().reputation().outvoted());
+            List<Owner> winners = agreeing.stream()
+                    .map(ballot -> ballot.from().reputation().owner())
+                    .toList();
+            winners.forEach(recorder::agreed);
+            refuted.forEach(ballot -> recorder.outvoted(ballot.from().reputation(), winners));
         }
     }
 

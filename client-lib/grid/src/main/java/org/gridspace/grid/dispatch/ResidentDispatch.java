@@ -133,7 +133,7 @@ public final class ResidentDispatch {
         this.thread = new ScheduledThreadPoolExecutor(
                 1, DaemonThreads.named("gridspace-residents"), new ThreadPoolExecutor.DiscardPolicy());
         this.selector = new WorkerSelector(
-                parts.slotsEach, parts.context, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                parts.slotsEach, parts.context, _ -> null, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.offers = new OfferCollector(
                 parts.links, parts.id, parts.onOffers.andThen(this::onOffers), this::enqueue, this::enqueue);
         this.exchanges = new ResidentExchange.Link(

@@ -38,6 +38,7 @@ final class TaskScheduler {
     private final Scheduling scheduling;
     private final WorkerSelector selector;
     private final QuorumStats quorumStats;
+    private final VoteRecorder recorder;
     private final TaskChannel channel;
     private final DispatchContext context;
     private final TaskDispatch.Listener listener;
@@ -64,6 +65,7 @@ final class TaskScheduler {
             TaskChannel channel,
             Scheduling scheduling,
             DispatchContext context,
+            VoteRecorder recorder,
             TaskDispatch.Listener listener,
             Executor dispatcherExecutor,
             Executor threads,
@@ -72,8 +74,9 @@ final class TaskScheduler {
         this.scheduling = scheduling;
         this.context = context;
         this.listener = listener;
-        this.selector = new WorkerSelector(scheduling.needs().slots(), context, clock);
-        this.quorumStats = new QuorumStats(scheduling.needs().quorum());
+        this.recorder = recorder;
+        this.selector = new WorkerSelector(scheduling.needs().slots(), context, recorder::recordOf, clock);
+        this.quorumStats = new QuorumStats(scheduling.needs().quorum(), recorder);
         this.dispatcherExecutor = dispatcherExecutor;
         this.threads = threads;
         this.clock = clock;
@@ -81,6 +84,10 @@ final class TaskScheduler {
 
     WorkerSelector selector() {
         return selector;
+    }
+
+    VoteRecorder recorder() {
+        return recorder;
     }
 
     boolean isEmpty() {
@@ -185,6 +192,7 @@ final class TaskScheduler {
     /** Checks quorums and assignments against the current time and offers. */
     void reconsider() {
         long now = clock.getAsLong();
+        recorder.syncIfDue();
         selector.rankAll();
         while (!queued.isEmpty() && queued.element().isOver()) {
             queued.remove();
@@ -341,8 +349,10 @@ final class TaskScheduler {
                                 ? "returned a result on " + assignment.worker()
                                 : "failed on " + assignment.worker() + ": " + vote.describeFailure());
         List<TaskState.Ballot> agreeing;
+        List<TaskState.Ballot> refuted;
         try {
             agreeing = task.count(new TaskState.Ballot(assignment.worker(), vote), random.nextDouble());
+            refuted = task.refutedBy(agreeing);
         } catch (RuntimeException | Error e) {
             end(task, true);
             DispatchedTask failed = task.dispatchedTask();
@@ -352,14 +362,14 @@ final class TaskScheduler {
         if (agreeing.isEmpty()) {
             awaitingWorker.add(task);
         } else {
-            decide(task, agreeing);
+            decide(task, agreeing, refuted);
         }
     }
 
-    private void decide(TaskState task, List<TaskState.Ballot> agreeing) {
+    private void decide(TaskState task, List<TaskState.Ballot> agreeing, List<TaskState.Ballot> refuted) {
         List<TaskState.Ballot> outvoted = task.outvotedBy(agreeing);
         if (scheduling.needs().quorum() > 1 && !task.order().needsTrustedWorker()) {
-            quorumStats.recordDecision(agreeing, outvoted);
+            quorumStats.recordDecision(agreeing, outvoted, refuted);
             if (!outvoted.isEmpty()) {
                 selector.rankAll();
             }

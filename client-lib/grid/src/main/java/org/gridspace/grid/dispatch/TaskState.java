@@ -179,6 +179,20 @@ final class TaskState {
                 .toList();
     }
 
+    /**
+     * Returns the outvoted ballots that may enter a lasting record: values that differ from each of the agreeing values. A
+     * failure can come from the limits of an honest machine, and an approximate comparison lets one owner choose who loses.
+     */
+    List<Ballot> refutedBy(List<Ballot> agreeing) {
+        return agreeing.isEmpty() || agreeing.getFirst().vote.failure() != null
+                ? List.of()
+                : outvotedBy(agreeing).stream()
+                        .filter(ballot -> ballot.vote.failure() == null)
+                        .filter(ballot -> agreeing.stream()
+                                .noneMatch(other -> ballot.vote.agreesWith(other.vote, scheduling.same())))
+                        .toList();
+    }
+
     /** Discards the votes of the previous order. Its assignments that are still running count for the new one. */
     void restart(TaskRunRequest next) {
         order = next;

@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.gridspace.job.Owner;
+import org.gridspace.job.OwnerRecord;
 import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class WorkerSelector {
 
     private final int slotsEach;
     private final DispatchContext context;
+    private final Function<Owner, @Nullable OwnerRecord> records;
     private final LongSupplier clock;
     private final Map<String, CandidateWorker> workers = new LinkedHashMap<>();
     private final Map<String, OwnerReputation> owners = new LinkedHashMap<>();
@@ -51,9 +54,15 @@ final class WorkerSelector {
      * Creates a selector without workers.
      *
      * @param slotsEach the number of worker slots that one task occupies
+     * @param records returns an owner's lasting record, if one applies
      * @param clock returns the current time in milliseconds
      */
-    WorkerSelector(int slotsEach, DispatchContext context, LongSupplier clock) {
+    WorkerSelector(
+            int slotsEach,
+            DispatchContext context,
+            Function<Owner, @Nullable OwnerRecord> records,
+            LongSupplier clock) {
+        this.records = records;
         this.context = context;
         this.slotsEach = slotsEach;
         this.clock = clock;
@@ -92,7 +101,7 @@ final class WorkerSelector {
         } else if (workers.size() >= 2 * MAX_OFFERS) {
             workers.values().retainAll(present);
         }
-        OwnerReputation reputation = owners.computeIfAbsent(owner.key(), key -> new OwnerReputation(owner));
+        OwnerReputation reputation = owners.computeIfAbsent(owner.key(), key -> new OwnerReputation(owner, records));
         var worker = new CandidateWorker(admitted++, offer.worker, reputation, offer);
         workers.put(offer.queue, worker);
         return worker;

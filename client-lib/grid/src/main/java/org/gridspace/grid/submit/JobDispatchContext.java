@@ -25,6 +25,7 @@ import org.gridspace.job.JobKey;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.keys.MemberCredentials;
@@ -69,6 +70,11 @@ public final class JobDispatchContext implements DispatchContext {
     @Override
     public boolean isSecured() {
         return grid.client().credentials() != null;
+    }
+
+    @Override
+    public Optional<VoteHistoryFile> votes() {
+        return VoteHistoryFile.of(grid.client().identity());
     }
 
     @Override

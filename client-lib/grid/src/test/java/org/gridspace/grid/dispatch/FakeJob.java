@@ -3,6 +3,7 @@ package org.gridspace.grid.dispatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 
@@ -258,6 +260,11 @@ final class FakeJob implements TaskChannel, DispatchContext {
     @Override
     public List<Owner> owners(DispatchedTask task, Predicate<Owner> isWanted) {
         return workers.stream().map(this::ownerOf).filter(isWanted).toList();
+    }
+
+    @Override
+    public Optional<VoteHistoryFile> votes() {
+        return Optional.empty();
     }
 
     @Override

@@ -22,7 +22,7 @@ class RankedWorkersTest {
 
     private final RankedWorkers ranked = new RankedWorkers();
     private final List<OwnerReputation> owners = IntStream.range(0, 1_000)
-            .mapToObj(i -> new OwnerReputation(new Owner("o" + i, "o" + i)))
+            .mapToObj(i -> new OwnerReputation(new Owner("o" + i, "o" + i), _ -> null))
             .toList();
 
     private CandidateWorker worker(int number, int owner) {

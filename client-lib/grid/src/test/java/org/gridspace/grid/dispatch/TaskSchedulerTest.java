@@ -2,11 +2,15 @@ package org.gridspace.grid.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -14,10 +18,15 @@ import java.util.stream.Stream;
 import org.gridspace.grid.dispatch.FakeJob.Sent;
 import org.gridspace.grid.dispatch.FakeJob.Task;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.OwnerRecord;
 import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.job.VoteHistory;
+import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.job.WorkerOfferEntry;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests quorums, retries, deadlines and speculative execution for assigned tasks, with a fake clock. */
 class TaskSchedulerTest {
@@ -25,6 +34,13 @@ class TaskSchedulerTest {
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private TaskSupervisor supervisor;
     private TaskScheduler scheduler;
+    private VoteHistoryFile votes;
+    private BiPredicate<Object, Object> same = Object::equals;
+
+    @BeforeEach
+    void chooseFile(@TempDir Path folder) {
+        votes = new VoteHistoryFile(folder.resolve("votes.txt"));
+    }
 
     /** Does what {@link AssignmentDispatch} does, without its thread. */
     private final class StepwiseDispatch implements TaskDispatch {
@@ -62,9 +78,11 @@ class TaskSchedulerTest {
     /** Starts a job on workers with one slot each. */
     private void start(int quorum, int retries, Duration deadline, boolean secondCopies, String... workers) {
         var needs = new JobNeeds(Set.of(), 0, 1, quorum);
-        var terms = new Scheduling(0, needs, Object::equals, false, retries, deadline, secondCopies, true, false);
+        var terms = new Scheduling(0, needs, same, false, retries, deadline, secondCopies, true, false);
+        var recorder = new VoteRecorder(votes, new UUID(0, job.sent.size()), "job", () -> job.nowMillis);
         Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> {
-            scheduler = new TaskScheduler(job, terms, job, listener, steps::add, Runnable::run, () -> job.nowMillis);
+            scheduler = new TaskScheduler(
+                    job, terms, job, recorder, listener, steps::add, Runnable::run, () -> job.nowMillis);
             return new StepwiseDispatch();
         };
         supervisor = new TaskSupervisor("job", terms, job, factory, Runnable::run, () -> job.nowMillis);
@@ -159,6 +177,86 @@ class TaskSchedulerTest {
         assertThat(scheduler.quorumReport())
                 .filteredOn(line -> line.contains("outvoted results: 1"))
                 .hasSize(1);
+    }
+
+    /** Runs a task on which the first two owners disagree, and the third sides with the second. */
+    private void outvote(int number, String loser, String value, String second, String third) {
+        Task task = submit(number);
+        answer(number, loser, value);
+        answer(number, second, "25");
+        answer(number, third, "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    private List<String> outvotedOnRecord() throws IOException {
+        return votes.read(job.nowMillis).records().stream()
+                .filter(each -> each.outvoted() > 0)
+                .map(OwnerRecord::owner)
+                .toList();
+    }
+
+    private void recordOutvoted(String... runs) throws IOException {
+        for (String run : runs) {
+            votes.update(
+                    0, history -> history.add(new VoteHistory.Outvoted(0, "a", List.of("b", "c"), false, run, "job")));
+        }
+    }
+
+    @Test
+    void record_ofARunThatWasKilled_makesTheNextRunAskTheLiarLast() {
+        start(2, 0, null, false, "a1", "b1", "c1");
+        outvote(0, "a1", "9", "b1", "c1");
+
+        start(2, 0, null, false, "a1", "b1", "c1");
+        submit(1);
+
+        assertThat(job.attempts()).endsWith("1 b1", "1 c1").doesNotContain("1 a1");
+    }
+
+    @Test
+    void record_ofTwoRuns_excludesTheOwnerUntilItIsForgotten() throws IOException {
+        recordOutvoted("1", "1", "2");
+        start(2, 0, null, false, "a1", "b1");
+        submit(0);
+        assertThat(job.attempts()).containsExactly("0 b1");
+
+        votes.update(0, history -> history.forget("a"));
+        advance(1_000);
+
+        assertThat(job.attempts()).containsExactly("0 b1", "0 a1");
+    }
+
+    @Test
+    void record_thatIsGood_savesNoCheck() throws IOException {
+        votes.update(0, history -> history.addAgreed("a", 1_000_000));
+        start(2, 0, null, false, "a1", "b1");
+
+        submit(0);
+
+        assertThat(job.attempts()).containsExactly("0 a1", "0 b1");
+    }
+
+    @Test
+    void record_ofAnOwnerWhoseAttemptFailed_staysClean() throws IOException {
+        start(2, 0, null, false, "a1", "b1", "c1");
+
+        outvote(0, "a1", null, "b1", "c1");
+
+        assertThat(outvotedOnRecord()).isEmpty();
+    }
+
+    @Test
+    void record_ofAnOwnerWhoAgreesWithOneOfTheWinners_staysClean() throws IOException {
+        same = (one, other) -> Math.abs(Integer.parseInt((String) one) - Integer.parseInt((String) other)) <= 1;
+        start(2, 0, null, false, "a1", "b1", "c1");
+        Task task = submit(0);
+
+        answer(0, "a1", "24"); // chosen so that it takes the next honest vote from b
+        answer(0, "b1", "26");
+        answer(0, "c1", "25");
+
+        assertThat(task.state()).isEqualTo("24");
+        assertThat(outvotedOnRecord()).isEmpty();
     }
 
     @Test

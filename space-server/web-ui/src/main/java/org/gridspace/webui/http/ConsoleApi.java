@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.job.VoteHistoryFile;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.access.Right;
 import org.gridspace.webui.http.JobTimelineApi.Part;
 import org.gridspace.webui.model.OwnerUsageSummary;
@@ -42,9 +44,11 @@ final class ConsoleApi {
 
     private final LiveViewPublisher publisher;
     private final GridApi grid;
+    private final Identity identity;
     private final List<ApiRoute> routes = new ArrayList<>();
 
-    ConsoleApi(LiveViewPublisher publisher, JobTimelines timelines) {
+    ConsoleApi(LiveViewPublisher publisher, JobTimelines timelines, Identity identity) {
+        this.identity = identity;
         this.publisher = publisher;
         this.grid = new GridApi(publisher.grid(), new JobTimelineApi(timelines));
         addRoutes(new SpaceApi(publisher), new SavedFilterCache());
@@ -53,7 +57,7 @@ final class ConsoleApi {
     private void addRoutes(SpaceApi spaces, SavedFilterCache filters) {
         add(GET, "grid", NONE, grid::overview);
         add(GET, "workers", NONE, grid::workers);
-        add(GET, "shares", NONE, r -> Map.of("shares", OwnerUsageSummary.ofAll(publisher.workers())));
+        add(GET, "shares", NONE, r -> shares());
         add(GET, "jobs", NONE, grid::jobs);
         add(GET, "jobs/{job}", READ, grid::job);
         add(GET, "jobs/{job}/stream", READ, r -> grid.timeline(r, Part.STREAM));
@@ -104,6 +108,11 @@ final class ConsoleApi {
         add(POST, "spaces/{space}/pause", TAKE, r -> spaces.throttle(r, Throttle.Kind.PAUSE));
         add(POST, "spaces/{space}/resume", TAKE, r -> spaces.throttle(r, Throttle.Kind.RESUME));
         add(POST, "spaces/{space}/limit", TAKE, r -> spaces.throttle(r, Throttle.Kind.LIMIT));
+    }
+
+    private Map<String, Object> shares() throws IOException {
+        return Map.of(
+                "shares", OwnerUsageSummary.ofAll(publisher.workers()), "records", VoteHistoryFile.recordsOf(identity));
     }
 
     private void add(HttpMethod method, String pattern, Set<Right> rights, ApiRoute.Handler handler) {

@@ -90,7 +90,7 @@ public final class ConsoleServer implements AutoCloseable {
         var timelines = new JobTimelines();
         var publisher = new LiveViewPublisher(
                 spaceDirectory, new GridMonitor(spaceDirectory, new TimelineAdvisor(timelines), known), workers);
-        var api = new ConsoleApi(publisher, timelines);
+        var api = new ConsoleApi(publisher, timelines, identity);
         var resources = new StaticResources();
         var authenticator = new ConsoleAuthenticator(
                 uri,

@@ -76,7 +76,7 @@ class ConsoleApiTest {
         var directory = new ServedSpace(space);
         timer = Executors.newSingleThreadScheduledExecutor();
         publisher = new LiveViewPublisher(directory, new GridMonitor(directory, JobAdvisor.NONE, PATIENCE), timer);
-        api = new ConsoleApi(publisher, new JobTimelines());
+        api = new ConsoleApi(publisher, new JobTimelines(), Identity.ANONYMOUS);
         await().atMost(PATIENCE).until(() -> !publisher.grid().view().jobs().isEmpty());
     }
 

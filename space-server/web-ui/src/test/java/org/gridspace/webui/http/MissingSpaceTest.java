@@ -122,7 +122,9 @@ class MissingSpaceTest {
 
     private static String metrics(LiveViewPublisher console, Role role) throws IOException {
         var scrape = new Scrape();
-        GridOverview view = new ConsoleApi(console, new JobTimelines()).grid().visibleTo(guest(role));
+        GridOverview view = new ConsoleApi(console, new JobTimelines(), Identity.ANONYMOUS)
+                .grid()
+                .visibleTo(guest(role));
         GridMetrics.report(scrape, console.grid(), view);
         return new String(scrape.text(), StandardCharsets.UTF_8);
     }
