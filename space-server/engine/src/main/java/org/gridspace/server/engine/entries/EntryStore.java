@@ -5,8 +5,10 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectMaps;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongIterable;
+import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongSet;
+import it.unimi.dsi.fastutil.longs.LongSortedSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class EntryStore {
     private static final LongPredicate ANY = id -> true;
     private static final int FEW_RETRYING = 1 << 16;
+
+    /** Up to this number, the writes of a transaction are searched without an index. */
+    private static final int FEW_OWN_WRITES = 16;
 
     private final FieldHash hash;
     private final EntryTable table = new EntryTable();
@@ -377,7 +382,7 @@ public final class EntryStore {
         return !isWritten;
     }
 
-    boolean matches(CompiledTemplate pattern, long id) {
+    private boolean matches(CompiledTemplate pattern, long id) {
         TypeNode type = typeOf(id);
         return type.isWithin(pattern.type()) && !pattern.skips(type) && pattern.matches(table.fields(id));
     }
@@ -536,12 +541,18 @@ public final class EntryStore {
      * there is none.
      */
     long ownWrite(CompiledTemplate pattern, EntryLockOwner transaction, long after) {
-        if (after == Long.MAX_VALUE) {
-            return -1;
-        }
-        for (long id : transaction.written().tailSet(after + 1)) {
+        LongSortedSet written = transaction.written();
+        IndexedEntrySet.QueryPlan plan = written.size() > FEW_OWN_WRITES ? held.plan(pattern, true) : null;
+        for (LongIterator own = written.iterator(after); own.hasNext(); ) {
+            long id = own.nextLong();
             if (matches(pattern, id)) {
                 return id;
+            } else if (plan != null) { // own writes are held, so none before the next held match can match
+                long next = held.next(plan, id, null, ANY);
+                if (next < 0) {
+                    return -1;
+                }
+                own = written.iterator(next - 1);
             }
         }
         return -1;

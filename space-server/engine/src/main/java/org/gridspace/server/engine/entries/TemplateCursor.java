@@ -2,7 +2,6 @@ package org.gridspace.server.engine.entries;
 
 import it.unimi.dsi.fastutil.longs.LongArrayFIFOQueue;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
-import it.unimi.dsi.fastutil.longs.LongSortedSet;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -118,11 +117,8 @@ final class TemplateCursor implements MatchCursor {
 
     private void sortOwn(EntryLockOwner writer, FieldRange by) {
         var matching = new LongArrayList();
-        LongSortedSet written = writer.written();
-        for (long id : written) {
-            if (store.matches(pattern, id)) {
-                matching.add(id);
-            }
+        for (long id = store.ownWrite(pattern, writer, 0); id >= 0; id = store.ownWrite(pattern, writer, id)) {
+            matching.add(id);
         }
         matching.sort((one, other) ->
                 by.compare(store.table().fields(one), one, store.table().fields(other), other));
