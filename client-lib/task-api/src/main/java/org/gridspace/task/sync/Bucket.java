@@ -3,6 +3,7 @@ package org.gridspace.task.sync;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.gridspace.task.heap.Cell;
@@ -24,11 +25,17 @@ final class Bucket {
     /** Maximum number of mappings in a bucket before it is split. */
     private static final int MOST = 16;
 
+    /** Maximum number of mappings that {@link #putFirst} stores. */
+    private static final int AT_ONCE = 1_000;
+
     private static final int SPREAD = 0x9E3779B9;
 
     final Cell cell;
     private final int depth;
     private final List<Object> before;
+
+    /** A mapping that has yet to be stored, with the {@linkplain Bucket#hash hash code} of its key. */
+    record Mapping(int hash, Object key, Object value) {}
 
     Bucket(Cell cell, int depth) {
         this.cell = cell;
@@ -44,6 +51,11 @@ final class Bucket {
 
     static int part(int hash, int depth) {
         return hash << depth * PART_BITS >>> Integer.SIZE - PART_BITS;
+    }
+
+    /** Returns whether two hash codes lead to the same cell at this bucket's depth. */
+    private boolean haveSamePath(int hash, int other) {
+        return Integer.numberOfLeadingZeros(hash ^ other) >= depth * PART_BITS;
     }
 
     /** Returns the child cells, or null if the cell has not been split. */
@@ -114,9 +126,9 @@ final class Bucket {
         }
     }
 
-    private int indexOf(Object key) {
-        for (int i = 0; i < before.size(); i += 2) {
-            if (key.equals(before.get(i))) {
+    private static int indexOf(List<Object> entries, Object key) {
+        for (int i = 0; i < entries.size(); i += 2) {
+            if (key.equals(entries.get(i))) {
                 return i;
             }
         }
@@ -126,7 +138,7 @@ final class Bucket {
     /** Returns the stored value of a key, which may not be {@linkplain #readable readable} yet, or null if there is none. */
     @Nullable
     Object get(Object key) {
-        int at = indexOf(key);
+        int at = indexOf(before, key);
         if (at < 0 && !KeyHash.isPlain(key) && !(key instanceof Enum)) {
             requireComparableKeys(key);
         }
@@ -139,7 +151,31 @@ final class Bucket {
             throw new IllegalStateException("Recursive update");
         }
         List<Object> entries = new SeparateValues(before);
-        int at = indexOf(key);
+        set(entries, key, value);
+        storeOrSplit(cell, depth, entries);
+    }
+
+    /**
+     * Moves the first mappings of a queue into this bucket, for as long as they belong here, and returns them.
+     *
+     * @param left is ordered by hash code, and starts with a mapping of this bucket
+     */
+    List<Mapping> putFirst(Queue<Mapping> left) {
+        int hash = left.element().hash;
+        List<Mapping> moved = new ArrayList<>();
+        List<Object> entries = new SeparateValues(before);
+        while (moved.size() < AT_ONCE && !left.isEmpty() && haveSamePath(hash, left.element().hash)) {
+            Mapping next = left.remove();
+            readable(get(next.key)); // a value that this program cannot read must stay
+            set(entries, next.key, next.value);
+            moved.add(next);
+        }
+        storeOrSplit(cell, depth, entries);
+        return moved;
+    }
+
+    private static void set(List<Object> entries, Object key, @Nullable Object value) {
+        int at = indexOf(entries, key);
         if (value == null && at >= 0) {
             SeparateValues.replace(entries.get(at + 1), null);
             entries.subList(at, at + 2).clear();
@@ -150,8 +186,11 @@ final class Bucket {
             entries.add(key);
             entries.add(value);
         }
-        if (entries.size() > 2 * MOST && (depth + 1) * PART_BITS < Integer.SIZE && hasReadableKeys()) {
-            cell.value(split(entries));
+    }
+
+    private static void storeOrSplit(Cell cell, int depth, List<Object> entries) {
+        if (entries.size() > 2 * MOST && (depth + 1) * PART_BITS < Integer.SIZE && hasReadableKeys(entries)) {
+            cell.value(split(entries, depth));
             cell.number(PARTS); // lets the space tell an inner node from mappings, and so remove an empty map
         } else {
             store(cell, entries);
@@ -159,11 +198,12 @@ final class Bucket {
     }
 
     /** A key that cannot be read has no hash code, so its bucket cannot be split. */
-    private boolean hasReadableKeys() {
-        return IntStream.range(0, before.size() / 2).noneMatch(i -> before.get(2 * i) instanceof UnreadableSharedValue);
+    private static boolean hasReadableKeys(List<Object> entries) {
+        return IntStream.range(0, entries.size() / 2)
+                .noneMatch(i -> entries.get(2 * i) instanceof UnreadableSharedValue);
     }
 
-    private List<Object> split(List<Object> entries) {
+    private static List<Object> split(List<Object> entries, int depth) {
         List<List<Object>> parts = new ArrayList<>();
         for (int i = 0; i < PARTS; i++) {
             parts.add(new ArrayList<>());
@@ -174,7 +214,7 @@ final class Bucket {
         List<Object> cells = new ArrayList<>();
         for (List<Object> part : parts) {
             var child = new Cell();
-            store(child, part);
+            storeOrSplit(child, depth + 1, part);
             cells.add(child);
         }
         cells.add(PARTS);
@@ -189,7 +229,7 @@ final class Bucket {
         int hash = hash(key);
         for (int i = 0; i < before.size(); i += 2) {
             readable(before.get(i));
-            if (depth > 0 && (hash(before.get(i)) ^ hash) >>> Integer.SIZE - depth * PART_BITS != 0) {
+            if (!haveSamePath(hash(before.get(i)), hash)) {
                 throw KeyHash.refusal(
                         before.get(i),
                         "its hashCode has changed since it was stored, or differs between processes, as that of an enum"

@@ -6,12 +6,15 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.concurrent.ConcurrentMap;
@@ -143,11 +146,15 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         } finally { // a function that throws may have modified the value, which the other threads then see
             if (before != null || after != null) {
                 bucket.put(key, after);
-                root.unwatch(key);
-                watch(bucket.cell, key, after);
+                onStored(bucket, key, after);
             }
         }
         return returnsNew ? after : before;
+    }
+
+    private void onStored(Bucket bucket, Object key, @Nullable Object value) {
+        root.unwatch(key);
+        watch(bucket.cell, key, value);
     }
 
     @Override
@@ -181,6 +188,20 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     public @Nullable V put(K key, V value) {
         Objects.requireNonNull(value);
         return change(key, before -> value, false);
+    }
+
+    /** Stores the mappings in any order, and not atomically. Those that belong to one bucket are sent together. */
+    @Override
+    public void putAll(Map<? extends K, ? extends V> mappings) {
+        Queue<Bucket.Mapping> left = new PriorityQueue<>(Comparator.comparingInt(Bucket.Mapping::hash));
+        mappings.forEach(
+                (key, value) -> left.add(new Bucket.Mapping(Bucket.hash(key), key, Objects.requireNonNull(value))));
+        while (!left.isEmpty()) {
+            inBucket(left.element().key(), bucket -> {
+                bucket.putFirst(left).forEach(stored -> onStored(bucket, stored.key(), stored.value()));
+                return null;
+            });
+        }
     }
 
     @Override

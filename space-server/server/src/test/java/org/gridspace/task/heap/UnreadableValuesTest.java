@@ -9,6 +9,7 @@ import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.gridspace.task.sync.GridAtomicReference;
@@ -98,6 +99,7 @@ class UnreadableValuesTest {
         var map = mapWithBadValue();
 
         assertThatThrownBy(() -> map.remove("bad")).hasMessageContaining("keySet().remove(key)");
+        assertThatThrownBy(() -> map.putAll(Map.of("bad", 1))).hasMessageContaining("stays");
         assertThatThrownBy(() -> map.put("bad", new Good(2))).hasMessageContaining("stays in the map");
         assertThatThrownBy(() -> map.replace("bad", new Good(2))).hasMessageContaining("stays in the map");
 
