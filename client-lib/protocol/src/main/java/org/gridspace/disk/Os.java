@@ -64,13 +64,15 @@ public final class Os {
     }
 
     /**
-     * Returns the usable free space on the disk of a directory, in bytes. Falls back to {@code java.io.File} on Linux
-     * without {@code /proc}, which Java's file stores need.
+     * Returns the usable free space on the disk of a directory, in bytes. It does not ask for the file store, because
+     * that parses the table of all mounts.
      */
     public static long usableBytes(Path folder) throws IOException {
-        return name().equals("Linux") && !isLinux()
-                ? folder.toFile().getUsableSpace()
-                : Files.getFileStore(folder).getUsableSpace();
+        long usable = folder.toFile().getUsableSpace();
+        if (usable == 0) { // a full disk, or an error
+            folder.getFileSystem().provider().checkAccess(folder);
+        }
+        return usable;
     }
 
     /** Returns whether a folder is known to be on a network file system. */

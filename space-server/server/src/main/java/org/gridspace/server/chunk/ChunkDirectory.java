@@ -79,8 +79,7 @@ public final class ChunkDirectory implements AutoCloseable {
     /** Returns the usable disk space in bytes. */
     long freeBytes() {
         try {
-            long usable = path.toFile().getUsableSpace(); // reads no table of mounts, but reports an error as 0
-            return usable > 0 ? usable : Os.usableBytes(path);
+            return Os.usableBytes(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

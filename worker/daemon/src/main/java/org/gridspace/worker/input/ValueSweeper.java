@@ -18,13 +18,17 @@ import org.gridspace.client.chunk.ChunkNotFoundException;
 /**
  * Deletes captured and broadcast values from a worker's disk when their master has deleted them from the hosts, or their
  * job has ended on this worker. It asks the hosts ever less often about a value that stays. Time is counted in ticks,
- * and each new value is a tick too, so a fast loop cannot outrun the checks. Thread-safe.
+ * and new values cause a tick too, so a fast loop cannot outrun the checks. They must add up to a fixed part of all
+ * values for that, so the cost of a new value does not grow with their number. Thread-safe.
  */
 public final class ValueSweeper {
     private static final System.Logger LOG = System.getLogger(ValueSweeper.class.getName());
 
     /** The pause between two checks of a value is its age divided by this number. */
     private static final int AGE_DIVISOR = 4;
+
+    /** New values cause a tick when their size reaches that of all values divided by this number. */
+    private static final int GROWTH_DIVISOR = 8;
 
     /** A host that has sent a value's root chunk within this time only confirms that it has the chunk. */
     private static final long RESEND_MILLIS = 3_600_000;
@@ -37,6 +41,13 @@ public final class ValueSweeper {
 
     @GuardedBy("this")
     private long ticks;
+
+    @GuardedBy("this")
+    private long totalBytes;
+
+    /** The size of the values that have been added since the last tick. */
+    @GuardedBy("this")
+    private long newBytes;
 
     @GuardedBy("this")
     private boolean isSweeping;
@@ -78,9 +89,19 @@ public final class ValueSweeper {
 
     /** Records that a task of a job has asked for a value. */
     synchronized void add(UUID job, BlobReference blob, Hosts hosts) {
-        if (values.computeIfAbsent(blob, unused -> new Value()).jobs.put(job, hosts) == null) {
-            tick();
+        if (!values.containsKey(blob)) {
+            totalBytes += bytesOf(blob);
         }
+        if (values.computeIfAbsent(blob, unused -> new Value()).jobs.put(job, hosts) == null) {
+            newBytes += bytesOf(blob);
+            if (newBytes >= totalBytes / GROWTH_DIVISOR) {
+                tick();
+            }
+        }
+    }
+
+    private static long bytesOf(BlobReference blob) {
+        return DiskUsage.ofInput(blob.length()).bytes();
     }
 
     /** Deletes the values that only the given job has used. Does not block. */
@@ -96,6 +117,7 @@ public final class ValueSweeper {
     /** Starts the checks that are due. Called every few seconds. Does not block. */
     public synchronized void tick() {
         ticks++;
+        newBytes = 0;
         if (!isSweeping && !values.isEmpty()) {
             isSweeping = true;
             try {
@@ -120,6 +142,7 @@ public final class ValueSweeper {
     private synchronized void forget(BlobReference blob, Value value) {
         if (value.jobs.isEmpty()) { // no task has asked for it again meanwhile
             values.remove(blob);
+            totalBytes -= bytesOf(blob);
         }
     }
 

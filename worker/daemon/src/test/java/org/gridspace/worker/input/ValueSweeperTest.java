@@ -56,4 +56,24 @@ class ValueSweeperTest {
         sweeper.tick();
         assertThat(onDisk).containsExactly(common);
     }
+
+    @Test
+    void add_manyValuesThatStay_asksAFewTimesAboutEach() {
+        for (int number = 0; number < 2_000; number++) {
+            fetch(job, number);
+        }
+
+        assertThat(questions).isLessThan(5 * 2_000);
+    }
+
+    @Test
+    void add_loopBesideManyValuesThatStay_keepsFewerReleasedValuesThanLiveOnes() {
+        for (int number = 0; number < 2_000; number++) {
+            BlobReference current = fetch(job, number);
+            if (number >= 200) {
+                onHosts.remove(current);
+            }
+            assertThat(onDisk).hasSizeLessThan(2 * 200);
+        }
+    }
 }
