@@ -117,6 +117,13 @@ public final class Cell extends HeapObject implements Woven {
         return UnreadableSharedValue.retry(value);
     }
 
+    /** Like {@link #stored}, but first waits until a local thread's changes have been published or discarded. */
+    public @Nullable Object settled() {
+        int before = writes;
+        Object read = stored();
+        return writer == null && writes == before ? read : underMonitor(this::stored);
+    }
+
     /**
      * Returns the locally cached value, which may be stale. Any thread may call this method without holding the
      * monitor.

@@ -58,12 +58,17 @@ final class Bucket {
         return Integer.numberOfLeadingZeros(hash ^ other) >= depth * PART_BITS;
     }
 
-    /** Returns the child cells, or null if the cell has not been split. */
-    @SuppressWarnings("unchecked") // only malicious code stores other types, which fail on use
+    /**
+     * Returns the child cells, or null if the cell has not been split. Waits for a split that is not yet published,
+     * because changes to its cells would be discarded with it.
+     */
     static @Nullable List<Cell> parts(Cell cell) {
-        return cell.stored() instanceof List<?> list && list.size() == PARTS + 1
-                ? (List<Cell>) list.subList(0, PARTS)
-                : null;
+        return partsIn(cell.stored()) == null ? null : partsIn(cell.settled());
+    }
+
+    @SuppressWarnings("unchecked") // only malicious code stores other types, which fail on use
+    private static @Nullable List<Cell> partsIn(@Nullable Object stored) {
+        return stored instanceof List<?> list && list.size() == PARTS + 1 ? (List<Cell>) list.subList(0, PARTS) : null;
     }
 
     /** Returns the current keys and values of a cell, with placeholders for those that cannot be read. */

@@ -1,7 +1,12 @@
 package org.gridspace.task.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,5 +58,36 @@ class BulkWriteCostTest {
         Map<Integer, Object> read = map(space.process());
         assertThat(read).hasSameSizeAs(expected);
         expected.forEach((key, value) -> assertThat(read.get(key)).isEqualTo(value));
+    }
+
+    /** Lets another thread run until it ends or waits, and then fails to be serialized. */
+    private static final class Unsendable implements Serializable {
+        private static final long serialVersionUID = 1L;
+        private final transient Thread meanwhile;
+
+        Unsendable(Thread meanwhile) {
+            this.meanwhile = meanwhile;
+        }
+
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            if (meanwhile.getState() == Thread.State.NEW) {
+                meanwhile.start();
+                await().until(() -> meanwhile.getState() != Thread.State.RUNNABLE);
+            }
+            throw new IOException("cannot be sent");
+        }
+    }
+
+    @Test
+    void putAll_thatFailsAfterSplittingABucket_keepsTheChangeOfAnotherThread() throws InterruptedException {
+        Map<Integer, Object> map = map(one);
+        var meanwhile = new Thread(() -> map.put(-1, "kept"));
+        Map<Integer, Object> all = new HashMap<>(Map.of(100, new Unsendable(meanwhile)));
+        IntStream.range(0, 100).forEach(i -> all.put(i, i));
+
+        assertThatThrownBy(() -> map.putAll(all)).isInstanceOf(IllegalArgumentException.class);
+        meanwhile.join();
+
+        assertThat(map(other).get(-1)).isEqualTo("kept");
     }
 }
