@@ -299,7 +299,7 @@ public final class LocalOptions {
         }
 
         /**
-         * Sets the maximum run time of a task. By default, there is no limit.
+         * Sets the maximum run time of a task, which continues only if it has saved a new checkpoint. By default, there is no limit.
          *
          * @param longest the time limit, at least 10 ms
          * @return this builder

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Elements are grouped into batches, and each batch runs as one task. Batch sizes follow the measured time and
  * size of the elements. The function runs at least once for each element, and exactly one result counts.
  *
- * <p>The elements of a batch share the task number and the checkpoint. Each has the full limit for output, and a batch
+ * <p>The elements of a batch share the task number, and keep checkpoints only if they are alone in it. Each has the full limit for output, and a batch
  * ends early once it has printed 512 KiB, except under a quorum. If the quorum has a comparison function, each batch
  * holds one element. If the function changes an element without returning it, the worker prints a warning.
  *

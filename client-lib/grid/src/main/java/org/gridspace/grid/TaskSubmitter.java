@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -227,11 +228,8 @@ final class TaskSubmitter {
             connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
             BatchAttempt batch = future.attempt();
             boolean isIdempotent = context.options().scheduling().isIdempotent() || future.handlerAttempt() != null;
-            if (isIdempotent) {
-                entry.task = TaskLineage.IDEMPOTENT.prependTo(packed.bytes());
-            } else if (isStateful && batch != null && batch.count() > 1) {
-                entry.task = TaskLineage.OF_BATCH.prependTo(packed.bytes());
-            }
+            entry.task = new TaskLineage(isIdempotent, batch != null && batch.count() > 1, List.of())
+                    .prependTo(packed.bytes());
             var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
             if (route == null) {
                 tasks.send(submitted, entry, captured.bodyBytes(), sharing, statusReader, recorder);

@@ -122,4 +122,9 @@ public class ResultEntry implements Entry {
         result.kind = kind.toString();
         return result;
     }
+
+    /** Returns whether the worker has ended the attempt because its time was up. */
+    public boolean isAtTimeLimit() {
+        return Kind.DIED.toString().equals(kind) && ("wall-time".equals(limit) || "cpu-time".equals(limit));
+    }
 }

@@ -10,16 +10,12 @@ import java.util.List;
  * {@link #OF_TASK}. Immutable.
  *
  * @param isIdempotent whether the task may run again after it has changed shared state, and so needs no marks
- * @param isBatch whether the task has several elements, so that a checkpoint covers only the changes of one
+ * @param isBatch whether the task has several elements, and so keeps no checkpoints
  * @param subtasks for a subtask, random IDs of its ancestors below the top-level task and of itself, outermost first
  */
 public record TaskLineage(boolean isIdempotent, boolean isBatch, List<Long> subtasks) {
     /** The lineage of an ordinary top-level task. */
     public static final TaskLineage OF_TASK = new TaskLineage(false, false, List.of());
-    /** The lineage of a top-level task that may run again. */
-    public static final TaskLineage IDEMPOTENT = new TaskLineage(true, false, List.of());
-    /** The lineage of several elements of a mapping. */
-    public static final TaskLineage OF_BATCH = new TaskLineage(false, true, List.of());
 
     private static final short MAGIC = 'G' << 8 | 'L';
     private static final int HEADER_BYTES = 4;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,8 +16,10 @@ import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.client.Survey;
+import org.gridspace.code.digest.Digest;
 import org.gridspace.grid.dispatch.SpaceLink;
 import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.SubmittedTask;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,9 @@ public final class CheckpointCopies {
 
     @GuardedBy("this")
     private final Map<Integer, byte[]> states = new HashMap<>();
+
+    /** The checkpoints with which tasks have last continued after a time limit. */
+    private final Map<Integer, Digest> continuedWith = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private long bytes;
@@ -100,6 +106,41 @@ public final class CheckpointCopies {
                 future.addHistory("the program has a copy of its checkpoint");
             }
         }
+    }
+
+    /**
+     * Asks the space whether a task has another checkpoint than at its previous time limit. An outage counts as progress,
+     * because it must not fail the task.
+     */
+    public CompletableFuture<Boolean> hasAdvanced(int task) {
+        SpaceLink link = job.outage().link();
+        if (link == null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return link.client()
+                .readIfExists(TaskCheckpoint.template(job.id(), task), TimeUnit.SECONDS.toMillis(ANSWER_SECONDS))
+                .future()
+                .handleAsync(
+                        (found, failure) -> failure == null
+                                ? found.map(checkpoint -> checkpoint.state)
+                                        .filter(state -> isNew(task, state))
+                                        .isPresent()
+                                : SpaceLink.isOutage(failure),
+                        job.grid().callbacks());
+    }
+
+    private boolean isNew(int number, byte[] state) {
+        SubmittedTask task = job.lifecycle().task(number);
+        if (task == null) {
+            return false;
+        }
+        Digest now = Digest.of(state);
+        Digest before = continuedWith.put(number, now);
+        if (before == null) {
+            task.future().addHistory("continues from its checkpoint after a time limit");
+            task.atEnd(() -> continuedWith.remove(number));
+        }
+        return !now.equals(before);
     }
 
     /** Writes the checkpoints that a space lacks. The job's entry must have been sent. */

@@ -61,6 +61,12 @@ public interface DispatchContext {
     /** Like {@link #hasWorker}, with the IDs of several workers that do not count. */
     boolean hasWorkerOutside(DispatchedTask task, boolean mustBeTrusted, Set<String> excluded);
 
+    /**
+     * Accepts a result that {@linkplain TaskResultEntry#isAtTimeLimit is at a time limit} if its task has a new checkpoint.
+     * The future never fails. If it is true, the task must run again, and the result must not be read.
+     */
+    CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result);
+
     /** Releases a result that will not be read. May block. */
     void discard(TaskResultEntry result);
 

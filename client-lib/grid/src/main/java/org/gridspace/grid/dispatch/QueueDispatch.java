@@ -174,7 +174,7 @@ final class QueueDispatch implements TaskDispatch {
             batcher.add(order);
             return;
         }
-        String queue = isForTrusted(order) ? null : retryQueues.choose(order);
+        String queue = isForTrusted(order) || !order.hasFailed() ? null : retryQueues.choose(order);
         if (queue != null) {
             sendAvoiding(order.sentTo(queue), queue);
         } else if (!order.failedAt().isEmpty() && retryQueues.isServed(order, queueFor(order))) {
@@ -373,7 +373,22 @@ final class QueueDispatch implements TaskDispatch {
         Long nanos = result.ranNanos;
         record(nanos == null ? 0 : 1, nanos == null ? 0 : nanos, nanos == null);
         attempt.first.task().onArrival(result);
-        return () -> read(attempt.first, result, context.isTrusted(result), now);
+        return result.isAtTimeLimit()
+                ? () -> continueOrRead(attempt.first, result, now)
+                : () -> read(attempt.first, result, context.isTrusted(result), now);
+    }
+
+    private void continueOrRead(TaskRunRequest order, TaskResultEntry result, long arrivedNanos) {
+        context.tryContinue(order.task(), result)
+                .thenAcceptAsync(
+                        continues -> {
+                            if (continues) {
+                                listener.onTimeUp(order, String.valueOf(result.worker));
+                            } else {
+                                read(order, result, context.isTrusted(result), arrivedNanos);
+                            }
+                        },
+                        threads);
     }
 
     /** Answers an empty or malformed result. A worker can delay or fail a single task only in ways that are counted. */

@@ -18,6 +18,9 @@ interface TaskDispatch {
         /** Called with the accepted result of an order, or the results that form its quorum. */
         void onOutcome(TaskRunRequest order, List<ResultVote> agreeing);
 
+        /** Called when an order has ended at a time limit, and its task has a new checkpoint. */
+        void onTimeUp(TaskRunRequest order, String worker);
+
         /** Called when the task has disappeared from the space without a result. */
         void onLost(TaskRunRequest order);
     }

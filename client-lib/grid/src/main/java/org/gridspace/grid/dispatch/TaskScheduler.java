@@ -318,10 +318,29 @@ final class TaskScheduler {
         selector.recordResult(assignment.worker(), assignment.ageMillis(clock.getAsLong()));
         long now = System.nanoTime();
         DispatchedTask dispatched = task.dispatchedTask();
-        threads.execute(() -> dispatched
-                .read(result, context.isTrusted(result), now)
-                .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor));
+        CompletableFuture<Boolean> continuing = result.isAtTimeLimit()
+                ? context.tryContinue(dispatched, result)
+                : CompletableFuture.completedFuture(false);
+        continuing.thenAcceptAsync(
+                continues -> {
+                    if (continues) {
+                        dispatcherExecutor.execute(() -> onTimeUp(task, assignment));
+                    } else {
+                        dispatched
+                                .read(result, context.isTrusted(result), now)
+                                .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor);
+                    }
+                },
+                threads);
         return true;
+    }
+
+    private void onTimeUp(TaskState task, TaskAssignment assignment) {
+        removeAssignment(task, assignment);
+        if (!task.isDecided()) {
+            task.markDecided();
+            listener.onTimeUp(task.order(), assignment.worker().workerId());
+        }
     }
 
     private boolean isAnswer(TaskResultEntry result, TaskAssignment assignment) {

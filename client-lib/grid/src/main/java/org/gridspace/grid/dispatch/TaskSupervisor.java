@@ -14,17 +14,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.job.Owner;
 import org.gridspace.job.Scheduling;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what happens to a task after each run, whether the task was queued for any worker or assigned to a specific
- * one. It retries failed tasks, enforces deadlines, and repeats a task on a trusted worker if the result from an
+ * one. It retries failed tasks, continues those whose time was up, enforces deadlines, and repeats a task on a trusted worker if the result from an
  * untrusted worker was refused. Thread-safe.
  */
 final class TaskSupervisor {
     /** The time for which the grid may be without a trusted worker before the tasks that wait for one fail. */
     static final long RERUN_PATIENCE_MILLIS = 60_000;
+
+    /** The number of continuations by one untrusted owner after which another owner gets an attempt. */
+    static final int MAX_CONTINUATIONS = 100;
 
     private static final long RERUN_CHECK_MILLIS = 5_000;
     private static final System.Logger LOG = System.getLogger(TaskSupervisor.class.getName());
@@ -172,6 +176,11 @@ final class TaskSupervisor {
         }
 
         @Override
+        public void onTimeUp(TaskRunRequest order, String worker) {
+            threads.execute(() -> dispatch.submit(continuation(order, worker)));
+        }
+
+        @Override
         public void onLost(TaskRunRequest order) {
             if (!retry(order, "")) {
                 order.task()
@@ -181,6 +190,17 @@ final class TaskSupervisor {
                                 + "; check for a program that takes entries with a null template"));
             }
         }
+    }
+
+    /** An untrusted worker may only pretend to make progress, so its owner must give way from time to time. May block. */
+    private TaskRunRequest continuation(TaskRunRequest order, String worker) {
+        Owner owner = context.ownerOf(worker);
+        TaskRunRequest next = order.continuedBy(owner);
+        if (context.trusts(owner) || next.continuationsBy(owner) % MAX_CONTINUATIONS != 0) {
+            return next;
+        }
+        order.task().addHistory("prefers another owner after " + MAX_CONTINUATIONS + " continuations by " + owner);
+        return next.avoiding(worker);
     }
 
     private void retryOrEnd(TaskRunRequest order, List<ResultVote> failed) {
@@ -193,9 +213,8 @@ final class TaskSupervisor {
         if (order.retry() >= Math.min(scheduling.retries(), order.task().maxRetries())) {
             return false;
         }
-        int retry = order.retry() + 1;
-        order.task().addHistory("running again: retry " + retry + " of " + scheduling.retries());
-        var next = new TaskRunRequest(order.task(), retry, failedAt, order.isRerun(), order.queues());
+        TaskRunRequest next = order.retryAvoiding(failedAt);
+        order.task().addHistory("running again: retry " + next.retry() + " of " + scheduling.retries());
         threads.execute(() -> dispatch.submit(next));
         return true;
     }
@@ -216,6 +235,6 @@ final class TaskSupervisor {
         }
         task.addHistory("running again on a trusted worker");
         reruns.put(task, new Rerun(refused, clock.getAsLong()));
-        dispatch.submit(new TaskRunRequest(task, order.retry(), "", true, order.queues()));
+        dispatch.submit(order.rerun());
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.grid.outcome;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.failure.GridException;
@@ -12,6 +13,8 @@ import org.gridspace.grid.result.ResultReader;
 import org.gridspace.grid.space.SpaceFailures;
 import org.gridspace.grid.space.SpaceOutage;
 import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.JobLifecycle;
+import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.state.TrustedWorkers;
 import org.gridspace.job.ResultEntry;
@@ -20,6 +23,7 @@ import org.gridspace.task.heap.HeapFailure;
 
 /** Reads the results of a job's tasks, after showing their output and fetching their shared objects. Thread-safe. */
 public final class JobOutcomes implements JobTasks.Outcomes {
+    private final JobLifecycle lifecycle;
     private final TrustedWorkers trusted;
     private final SpaceOutage outage;
     private final SpaceStateUse state;
@@ -37,6 +41,7 @@ public final class JobOutcomes implements JobTasks.Outcomes {
             JobSharedHeap heap,
             CreditReporter credits,
             Consumer<ResultEntry> onWorker) {
+        this.lifecycle = job.lifecycle();
         this.trusted = job.trusted();
         this.outage = job.outage();
         this.state = state;
@@ -117,9 +122,22 @@ public final class JobOutcomes implements JobTasks.Outcomes {
         reader.discard(result, trusted.haveProduced(result));
     }
 
+    /** Shows the output and credits the time of an attempt after which its task continues. May block. */
+    public void onContinued(TaskResultEntry result) {
+        TaskFuture<?> future = lifecycle.future(Objects.requireNonNull(result.number));
+        if (future == null) {
+            discard(result);
+            return;
+        }
+        connection.get().output().complete(result, future);
+        credits.recordTime(result);
+    }
+
     @Override
     public void onAccepted(ResultEntry result) {
-        credits.recordResult(result);
+        if (TaskCounters.hasReturned(result.kind)) {
+            credits.recordTime(result);
+        }
         onWorker.accept(result);
     }
 

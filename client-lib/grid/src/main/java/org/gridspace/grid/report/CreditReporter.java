@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.grid.state.GridContext;
-import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
@@ -43,12 +42,9 @@ public final class CreditReporter {
         this.session = session;
     }
 
-    /** Records the run time of an accepted result. Only the workers of other owners report run times. */
-    public void recordResult(ResultEntry result) {
-        if (result.ranMillis != null
-                && result.worker != null
-                && TaskCounters.hasReturned(result.kind)
-                && add(result.worker, result.ranMillis)) {
+    /** Records the run time of an attempt that has returned a value or made progress. */
+    public void recordTime(ResultEntry result) {
+        if (result.ranMillis != null && result.worker != null && add(result.worker, result.ranMillis)) {
             session.callbacks().execute(this::report);
         }
     }

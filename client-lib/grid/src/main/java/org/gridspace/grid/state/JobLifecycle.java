@@ -229,6 +229,11 @@ public final class JobLifecycle {
         return submitted == null ? null : submitted.future();
     }
 
+    /** Returns the unfinished task with the given number, or null. */
+    public @Nullable SubmittedTask task(int number) {
+        return unfinished.get(number);
+    }
+
     /**
      * Removes and returns the task whose result has arrived; the caller must then call {@link #end}. Returns null for
      * any further result of the same task.

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import net.jini.core.entry.Entry;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.connection.CheckpointCopies;
 import org.gridspace.grid.dispatch.DispatchContext;
 import org.gridspace.grid.dispatch.DispatchedTask;
 import org.gridspace.grid.space.SpaceOutage;
@@ -41,9 +42,18 @@ public final class JobDispatchContext implements DispatchContext {
     private final TrustedWorkers trusted;
     private final SpaceOutage outage;
     private final JobSettings options;
+    private final CheckpointCopies checkpoints;
+    private final Consumer<TaskResultEntry> onContinued;
     private final Consumer<TaskResultEntry> discard;
 
-    public JobDispatchContext(JobContext job, Consumer<TaskResultEntry> discard) {
+    /** @param onContinued receives the results after which a task continues; may block */
+    public JobDispatchContext(
+            JobContext job,
+            CheckpointCopies checkpoints,
+            Consumer<TaskResultEntry> onContinued,
+            Consumer<TaskResultEntry> discard) {
+        this.checkpoints = checkpoints;
+        this.onContinued = onContinued;
         this.job = job.id();
         this.grid = job.grid();
         this.trusted = job.trusted();
@@ -157,6 +167,23 @@ public final class JobDispatchContext implements DispatchContext {
     public boolean isTrusted(WorkerReportEntry report) {
         JobKey key = trusted.key();
         return key != null && key.verifies(report);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result) {
+        if (trusted.needsProof() && !isTrusted(result)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return checkpoints
+                .hasAdvanced(task.number())
+                .thenApplyAsync(
+                        hasAdvanced -> {
+                            if (hasAdvanced) {
+                                onContinued.accept(result);
+                            }
+                            return hasAdvanced;
+                        },
+                        grid.callbacks());
     }
 
     @Override

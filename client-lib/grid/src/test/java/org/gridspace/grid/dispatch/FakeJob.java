@@ -32,6 +32,7 @@ final class FakeJob implements TaskChannel, DispatchContext {
     boolean isStandingGrid = true;
     boolean isSecured = true;
     Predicate<QueuedTaskEntry> isLeasedAtOnce = entry -> false;
+    boolean hasAdvanced = true;
     long nowMillis;
 
     /** An attempt that was sent. It is queued until a test leases it. */
@@ -80,6 +81,14 @@ final class FakeJob implements TaskChannel, DispatchContext {
             var result = TaskResultEntry.of(entry, value == null ? ResultEntry.Kind.THREW : ResultEntry.Kind.RETURNED);
             result.worker = worker;
             result.message = value;
+            return result;
+        }
+
+        /** Returns the result of an attempt whose time is up. */
+        TaskResultEntry timeUp(String worker) {
+            var result = TaskResultEntry.of(entry, ResultEntry.Kind.DIED);
+            result.worker = worker;
+            result.limit = "wall-time";
             return result;
         }
 
@@ -295,6 +304,11 @@ final class FakeJob implements TaskChannel, DispatchContext {
     @Override
     public boolean isTrusted(TaskResultEntry result) {
         return false;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result) {
+        return CompletableFuture.completedFuture(hasAdvanced);
     }
 
     @Override

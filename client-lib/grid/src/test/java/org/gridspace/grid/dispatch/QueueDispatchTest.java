@@ -352,4 +352,50 @@ class QueueDispatchTest {
         assertThat(job.attempts()).containsExactly("0 open", "0 open");
         assertThat(task.state()).isEqualTo("fresh");
     }
+
+    private void timeUp(String worker, int times) {
+        for (int i = 0; i < times; i++) {
+            supervisor.dispatch().onResult(job.last().timeUp(worker)).run();
+        }
+    }
+
+    @Test
+    void timeLimit_afterANewCheckpoint_usesNoRetry_andFailsWithoutOne() {
+        start(0, null, "a1", "b1", "t1");
+        var task = new Task(0, supervisor);
+
+        timeUp("a1", 2);
+        assertThat(job.attempts()).containsExactly("0 open", "0 open", "0 open");
+        assertThat(supervisor.dispatch().withdrawUnstarted(number -> true)).isEmpty();
+        assertThat(task.state()).isEqualTo("running");
+
+        job.hasAdvanced = false;
+        timeUp("a1", 1);
+        assertThat(task.state()).contains("thrown at a1");
+    }
+
+    @Test
+    void timeLimit_ofAnUntrustedOwnerThatNeverFinishes_passesTheTaskToAnotherOwner() {
+        start(0, null, "a1", "a2", "b1");
+        var task = new Task(0, supervisor);
+
+        timeUp("a1", TaskSupervisor.MAX_CONTINUATIONS - 1);
+        assertThat(job.attempts()).containsOnly("0 open");
+        timeUp("a2", 1);
+        timeUp("b1", 1);
+        assertThat(job.attempts()).endsWith("0 open", "0 subtasks of b not a2", "0 subtasks of b not a2");
+
+        answer(job.last(), "b1", "done");
+        assertThat(task.state()).isEqualTo("done");
+    }
+
+    @Test
+    void timeLimit_ofATrustedWorker_neverMovesTheTask() {
+        start(0, null, "t1", "b1");
+        new Task(0, supervisor);
+
+        timeUp("t1", TaskSupervisor.MAX_CONTINUATIONS);
+
+        assertThat(job.attempts()).containsOnly("0 open");
+    }
 }

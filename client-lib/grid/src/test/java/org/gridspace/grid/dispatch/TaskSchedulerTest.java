@@ -521,4 +521,24 @@ class TaskSchedulerTest {
 
         assertThat(job.attempts()).containsExactly("0 a1", "0 b1");
     }
+
+    private void timeUp(int number, String worker, int times) {
+        for (int i = 0; i < times; i++) {
+            deliver(attempt(number, worker).timeUp(worker));
+        }
+    }
+
+    @Test
+    void timeLimit_ofAnOwnerThatNeverFinishes_usesNoRetry_andPassesTheTaskOn() {
+        start(1, 0, null, false, "a1");
+        Task task = submit(0);
+        timeUp(0, "a1", TaskSupervisor.MAX_CONTINUATIONS - 1);
+        scheduler.selector().updateOffers(List.of(offer("b1")));
+
+        timeUp(0, "a1", 1);
+
+        assertThat(job.attempts()).hasSize(TaskSupervisor.MAX_CONTINUATIONS + 1).endsWith("0 a1", "0 b1");
+        answer(0, "b1", "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
 }

@@ -137,10 +137,10 @@ public final class AttemptGuard implements TaskGuard {
         }
     }
 
-    /** Replaces the checkpoint. The task's marks go with it, unless it omits a running subtask or the other elements of a batch. */
+    /** Replaces the checkpoint. The task's marks go with it, unless it omits a running subtask. */
     synchronized void save(TaskCheckpoint checkpoint) {
         Entry old = TaskCheckpoint.template(space.jobId(), space.taskNumber());
-        if (isChecked && !lineage.isBatch() && lineage.subtasks().isEmpty() && unfinished.isEmpty()) {
+        if (isChecked && lineage.subtasks().isEmpty() && unfinished.isEmpty()) {
             Entry marks = ChangeMarks.ofTree(space.jobId(), space.taskNumber());
             if (isMarked || exists(mark(ChangeMarks.TOP_LEVEL))) {
                 isMarked = false; // first, because the outcome of a failed request is unknown

@@ -130,9 +130,10 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         }
     }
 
-    /** Under a quorum, one worker could mislead all others with a checkpoint. */
+    /** One element of a batch would mislead the next with its checkpoint, and so could a worker under a quorum. */
     private boolean keepsCheckpoints() {
-        return !link().requester().port().hasQuorum();
+        TaskRequestChannel port = link().requester().port();
+        return !port.lineage().isBatch() && !port.hasQuorum();
     }
 
     /** Replaces Gridspace's own entries atomically, so that readers see exactly one of the two versions. */

@@ -1,0 +1,204 @@
+package org.gridspace.cli.system.trust;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.ConnectOptions;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridFuture;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.keys.CredentialsDirectory;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.task.GridCallable;
+import org.gridspace.task.GridFunction;
+import org.gridspace.task.JobSpace;
+import org.gridspace.tracker.TrackerConfig;
+import org.gridspace.tracker.TrackerServer;
+import org.gridspace.tracker.authority.CertificateAuthority;
+import org.gridspace.vocabulary.HostPort;
+import org.gridspace.worker.MachineSharingSettings;
+import org.gridspace.worker.WorkerConfig;
+import org.gridspace.worker.WorkerNode;
+import org.gridspace.worker.idle.DailyTimeWindow;
+import org.gridspace.worker.idle.RunConditions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests tasks that need longer than their lenders allow, in a secured grid. */
+class LongTasksIT {
+    private static final Duration LONG = Duration.ofMinutes(5);
+    private static final int LIMIT_SECONDS = Integer.getInteger("gridspace.test.seconds", 5);
+    private static final String POLICY = """
+            grant {
+                permission org.gridspace.policy.SandboxPermission "everythingInside";
+                permission org.gridspace.policy.ResourcePermission "memory", "%dm";
+                permission org.gridspace.policy.ResourcePermission "wall-time", "%ds";
+            };
+            """;
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    @TempDir
+    private Path folder;
+
+    private CertificateAuthority authority;
+    private TrackerServer tracker;
+
+    /** The code that runs in the lenders' sandboxes. */
+    static final class Tasks {
+        private Tasks() {}
+
+        /** Reports and saves the number of its attempts, and returns that number if it is the last one. */
+        static GridCallable<Integer> endingInAttempt(int last) {
+            return () -> {
+                JobSpace job = JobSpace.current();
+                int attempt = job.<Integer>restore().orElse(0) + 1;
+                job.checkpoint(attempt);
+                job.progress(0, "attempt " + attempt);
+                if (attempt < last) {
+                    new CountDownLatch(1).await();
+                }
+                return attempt;
+            };
+        }
+
+        static GridCallable<Object> stuckAtACheckpoint() {
+            return () -> {
+                JobSpace.current().checkpoint("the same");
+                new CountDownLatch(1).await();
+                return null;
+            };
+        }
+
+        static GridFunction<Integer, Integer> restoringOr() {
+            return element -> {
+                int value = JobSpace.current().<Integer>restore().orElse(element);
+                JobSpace.current().checkpoint(value);
+                return value;
+            };
+        }
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        authority = CertificateAuthority.create(
+                new CredentialsDirectory(folder.resolve("admin")),
+                new Member("lab", "admin", Set.of(Role.ADMIN), "admin"),
+                Clock.systemUTC());
+        Identity admin = Identity.of(authority.own());
+        tracker = closing(TrackerServer.start(
+                new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("lab"), false, admin), authority));
+        SpaceHost host = closing(
+                SpaceHost.start(new SpaceHostConfig("search", GridNetwork.loopback(admin, tracker.address()), 0)));
+        assertThat(host.awaitRegistered(LONG)).isTrue();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!open.isEmpty()) {
+            open.pop().close();
+        }
+    }
+
+    private <T extends AutoCloseable> T closing(T resource) {
+        open.push(resource);
+        return resource;
+    }
+
+    private Path issue(String member, Role role) throws Exception {
+        authority.exportCredentials(
+                new Member("lab", member, Set.of(role), member),
+                new CredentialsDirectory(folder.resolve(member)),
+                new HostPort(tracker.address().host(), tracker.address().port()));
+        return folder.resolve(member);
+    }
+
+    private WorkerConfig lender(String name, int heapMebibytes) throws Exception {
+        Path policy =
+                Files.writeString(folder.resolve(name + ".policy"), POLICY.formatted(heapMebibytes, LIMIT_SECONDS));
+        GridNetwork network = GridNetwork.loopback(Identity.load(issue(name, Role.LENDER)), tracker.address());
+        return WorkerConfig.of(network, policy).withSlots(1);
+    }
+
+    private String url() {
+        return "jini://" + tracker.address() + "/search";
+    }
+
+    private Grid connect(String user) throws Exception {
+        return closing(Grid.connect(
+                url(),
+                ConnectOptions.builder()
+                        .credentials(issue(user, Role.USER))
+                        .timeout(LONG)
+                        .build()));
+    }
+
+    private GridExecutor job(Grid grid, JobOptions.Builder options) {
+        GridExecutor pool = closing(grid.executor("long", options.anyWorker().build()));
+        open.push(pool::shutdownNow);
+        return pool;
+    }
+
+    @Test
+    void timeLimit_failsOnlyATaskWithoutANewCheckpoint() throws Exception {
+        closing(WorkerNode.start(lender("attic", 256)));
+        GridExecutor pool = job(connect("ada"), JobOptions.builder());
+
+        assertThat(pool.submit(Tasks.endingInAttempt(3)).get(5, MINUTES)).isEqualTo(3);
+        assertThatThrownBy(() -> pool.submit(Tasks.stuckAtACheckpoint()).get(5, MINUTES))
+                .hasCauseInstanceOf(TaskFailed.class)
+                .hasMessageContainingAll("wall-time", "new checkpoint");
+    }
+
+    @Test
+    void element_ofABatch_neverRestoresTheCheckpointOfAnother() throws Exception {
+        closing(WorkerNode.start(lender("attic", 256)));
+        GridExecutor pool = job(connect("ada"), JobOptions.builder());
+
+        assertThat(pool.map(List.of(1, 2, 3), Tasks.restoringOr()).batch(3).toList())
+                .containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void endlessTask_leavesTheSlotToOtherOwners_andStopsAfterTheLendersHours() throws Exception {
+        WorkerConfig attic = lender("attic", 256);
+        WorkerNode allDay = closing(WorkerNode.start(attic));
+        GridFuture<Integer> endless =
+                job(connect("ada"), JobOptions.builder()).submit(Tasks.endingInAttempt(Integer.MAX_VALUE));
+        await().atMost(LONG).until(() -> endless.progress().isPresent());
+
+        GridExecutor other = job(connect("bob"), JobOptions.builder());
+        assertThat(other.submit(Tasks.endingInAttempt(1)).get(5, MINUTES)).isOne();
+
+        allDay.close();
+        LocalTime now = LocalTime.now(Clock.systemDefaultZone());
+        var hours = new DailyTimeWindow(now.minusHours(1), now.plusSeconds(3L * LIMIT_SECONDS));
+        WorkerNode evening = closing(WorkerNode.start(attic.withLending(new MachineSharingSettings(
+                Map.of(), Set.of(), new RunConditions(false, Duration.ZERO, 1, true, hours)))));
+        await().atMost(LONG).until(() -> !evening.suspensionReason().isEmpty());
+        await().atMost(LONG).until(() -> evening.stats().inHand() == 0);
+        assertThat(endless.isDone()).isFalse();
+    }
+}
