@@ -21,6 +21,8 @@ public record CacheFolder(Path path) {
     private static final String ACCEPT = "accept";
     private static final int MAX_NAME = 150;
     private static final String RUN = "run-\\d{13}-[0-9a-f]{8}/";
+    private static final String RUN_FILES =
+            ResultLog.FILE + "|\\d+|" + CheckpointStore.FILE + "(\\" + CheckpointStore.TEMPORARY + ")?";
 
     /** Returns the folder that holds all caches of this user. */
     public static Path root() {
@@ -68,7 +70,7 @@ public record CacheFolder(Path path) {
     /** Returns the folders of the runs, oldest first. */
     List<Path> runs() {
         return OwnFolders.find(path, RUN).stream()
-                .filter(each -> OwnFolders.holdsOnly(each, ResultLog.FILE + "|\\d+"))
+                .filter(each -> OwnFolders.holdsOnly(each, RUN_FILES))
                 .toList();
     }
 

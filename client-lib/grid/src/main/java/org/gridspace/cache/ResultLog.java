@@ -61,7 +61,7 @@ public final class ResultLog {
                 .array();
     }
 
-    private static int checksum(byte[] bytes, int offset, int length) {
+    static int checksum(byte[] bytes, int offset, int length) {
         var checksum = new CRC32C();
         checksum.update(bytes, offset, length);
         return (int) checksum.getValue();

@@ -26,6 +26,7 @@ public final class ResultStore {
 
     private final KeyHistory history;
     private final RunWriter writer;
+    private final CheckpointStore checkpoints;
 
     @GuardedBy("this")
     private final ResultIndex index;
@@ -45,7 +46,9 @@ public final class ResultStore {
         }
         writer = new RunWriter(folder, usedRuns::contains);
         history = new KeyHistory(folder);
-        index = new ResultIndex(folder.runs(), Runtime.getRuntime().maxMemory() / 8);
+        List<Path> runs = folder.runs();
+        index = new ResultIndex(runs, Runtime.getRuntime().maxMemory() / 8);
+        checkpoints = new CheckpointStore(runs, writer);
     }
 
     /** Returns the store of a cache, and reads its index when this process first asks for it. */
@@ -62,6 +65,10 @@ public final class ResultStore {
 
     public KeyHistory history() {
         return history;
+    }
+
+    public CheckpointStore checkpoints() {
+        return checkpoints;
     }
 
     public RunWriter writer() {

@@ -148,8 +148,13 @@ public final class RunWriter {
 
     /** Starts an attachment of the given length. The caller must finish or discard it. */
     public NewAttachment attach(long length) throws IOException {
+        return new NewAttachment(reserveFile(Long.toString(nextNumber()), length));
+    }
+
+    /** Makes room for a file of this run, and returns its path. */
+    Path reserveFile(String name, long length) throws IOException {
         reserve(length);
-        return new NewAttachment(run.resolve(Long.toString(nextNumber())));
+        return run.resolve(name);
     }
 
     /** An attachment that is being written. Confined to one thread at a time. */

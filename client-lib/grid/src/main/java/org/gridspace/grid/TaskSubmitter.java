@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.grid.connection.CheckpointCopies;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
@@ -47,6 +48,7 @@ final class TaskSubmitter {
     private final SpaceStateUse state;
     private final JobTasks tasks;
     private final @Nullable JobCache cache;
+    private final CheckpointCopies checkpoints;
     private final Runnable onFirstTask;
     private final TaskStatusReader statusReader;
     private final @Nullable FailureSaver failures;
@@ -60,6 +62,7 @@ final class TaskSubmitter {
             SpaceStateUse state,
             JobTasks tasks,
             @Nullable JobCache cache,
+            CheckpointCopies checkpoints,
             Runnable onFirstTask) {
         this.context = context;
         this.lifecycle = context.lifecycle();
@@ -69,6 +72,7 @@ final class TaskSubmitter {
         this.state = state;
         this.tasks = tasks;
         this.cache = cache;
+        this.checkpoints = checkpoints;
         this.onFirstTask = onFirstTask;
         this.statusReader = new TaskStatusReader(context.grid()::client, context.id());
         this.failures =
@@ -222,6 +226,9 @@ final class TaskSubmitter {
                 sender.prepare(packed, onFirstTask);
                 if (packed.usesSharedObjects()) {
                     heap.ensureCreated(future);
+                }
+                if (recorder != null) {
+                    recorder.resume(submitted, checkpoints);
                 }
                 return sender.entry(packed);
             });

@@ -1,5 +1,8 @@
 package org.gridspace.client;
 
+import java.lang.System.Logger.Level;
+import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.List;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
@@ -23,18 +26,40 @@ public final class Renewals {
      * @param leaseMillis the new lease duration from now, in milliseconds; at least 1
      */
     public static void renewAll(SpaceClient client, Entry template, long leaseMillis) {
-        client.contentsPacked(
-                        List.of(new PackedTemplate(client.pack(template))), MATCH_SET_LEASE_MILLIS, Long.MAX_VALUE, 0)
-                .thenAccept(contents -> renew(client, contents, contents.first(), leaseMillis));
+        forEach(client, template, item -> renew(client, item, leaseMillis));
     }
 
-    private static void renew(SpaceClient client, MatchSetPager contents, MatchSetPager.Page page, long leaseMillis) {
-        for (MatchSetPager.Item item : page.items()) {
-            LeaseCalls.renew(client, LeaseKind.ENTRY, item.entryId(), leaseMillis, null);
-        }
+    /** Like {@link #renewAll}, but removes the entries that are no longer needed. One that cannot be unpacked expires. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // unpacking declares Exception
+    public static <E extends Entry> void renewOrRemove(SpaceClient client, E template, long leaseMillis, Predicate<E> isNeeded) {
+        forEach(client, template, item -> {
+            try {
+                if (isNeeded.test(client.<E>unpack(item.entry()))) {
+                    renew(client, item, leaseMillis);
+                } else {
+                    new SpaceLease(client, LeaseKind.ENTRY, item.entryId(), 0).cancelAsync();
+                }
+            } catch (Exception e) {
+                System.getLogger(Renewals.class.getName()).log(Level.DEBUG, "Not renewing an unreadable entry", e);
+            }
+        });
+    }
+
+    private static void renew(SpaceClient client, MatchSetPager.Item item, long leaseMillis) {
+        LeaseCalls.renew(client, LeaseKind.ENTRY, item.entryId(), leaseMillis, null);
+    }
+
+    private static void forEach(SpaceClient client, Entry template, Consumer<MatchSetPager.Item> action) {
+        client.contentsPacked(
+                        List.of(new PackedTemplate(client.pack(template))), MATCH_SET_LEASE_MILLIS, Long.MAX_VALUE, 0)
+                .thenAccept(contents -> forEach(contents, contents.first(), action));
+    }
+
+    private static void forEach(MatchSetPager contents, MatchSetPager.Page page, Consumer<MatchSetPager.Item> action) {
+        page.items().forEach(action);
         if (!page.last() && !page.items().isEmpty()) {
             long last = page.items().get(page.items().size() - 1).entryId();
-            contents.pageAfter(last).thenAccept(next -> renew(client, contents, next, leaseMillis));
+            contents.pageAfter(last).thenAccept(next -> forEach(contents, next, action));
         }
     }
 }

@@ -503,7 +503,7 @@ public final class SpaceClient implements AutoCloseable {
 
     /** The cast is safe: a match has the template's class or a subclass. For a null template, the caller picks E. */
     @SuppressWarnings("unchecked")
-    private <E extends Entry> E unpack(PackedEntry entry) throws Exception {
+    <E extends Entry> E unpack(PackedEntry entry) throws Exception {
         return (E) UnreadEntry.unpack(codec, entry);
     }
 

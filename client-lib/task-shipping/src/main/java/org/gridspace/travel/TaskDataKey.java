@@ -25,6 +25,9 @@ public final class TaskDataKey {
     /** The purpose of a value of {@code JobSpace.shared} is this prefix and the value's name. Its number is 0. */
     public static final String SHARED_VALUE_PREFIX = "value ";
 
+    /** The purpose of a checkpoint. Its number is that of the task. */
+    public static final String CHECKPOINT = "checkpoint";
+
     /** The length of a key. */
     public static final int KEY_BYTES = 32;
 
@@ -53,6 +56,11 @@ public final class TaskDataKey {
         return length >= 0
                 && MessageDigest.isEqual(
                         code(purpose, number, signed, length), Arrays.copyOfRange(signed, length, signed.length));
+    }
+
+    /** Reverses {@link #sign}. */
+    public static byte[] withoutCode(byte[] signed) {
+        return Arrays.copyOf(signed, signed.length - CODE_BYTES);
     }
 
     private byte[] code(String purpose, long number, byte[] data, int length) {

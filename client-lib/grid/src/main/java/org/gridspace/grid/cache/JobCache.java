@@ -1,5 +1,6 @@
 package org.gridspace.grid.cache;
 
+import java.util.concurrent.Executor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -168,8 +169,12 @@ public final class JobCache {
 
             @Override
             public ResultKeys keysOf(@Nullable Object value, int taskNumber) {
-                Digest settled = keys.settler().apply(key).digest().and(numbering.apply(taskNumber));
-                return new ResultKeys(sequence, 0, 1, Digest.NONE, List.of(settled));
+                return new ResultKeys(sequence, 0, 1, Digest.NONE, List.of(checkpointKey(taskNumber)));
+            }
+
+            @Override
+            public Digest checkpointKey(int taskNumber) {
+                return keys.settler().apply(key).digest().and(numbering.apply(taskNumber));
             }
         };
     }
@@ -271,6 +276,11 @@ public final class JobCache {
         try (InputStream in = large.open()) {
             return reader.read(in, large.length(), isTrusted, future);
         }
+    }
+
+    /** @param disk runs the writes */
+    public CachedCheckpoints checkpointsOf(CacheMiss miss, int taskNumber, Executor disk) {
+        return new CachedCheckpoints(job, this, miss, taskNumber, disk);
     }
 
     public ResultCopy newCopy() {

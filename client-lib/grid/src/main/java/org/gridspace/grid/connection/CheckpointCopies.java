@@ -1,5 +1,8 @@
 package org.gridspace.grid.connection;
 
+import static java.util.Objects.requireNonNull;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -25,7 +28,7 @@ import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the latest checkpoint of each unfinished task of a job, and gives it to a space that has lost it. The bytes stay as
+ * Keeps the latest checkpoints of the unfinished tasks of a job, and gives them to a space that lacks them. The bytes stay as
  * their worker has sealed them, and are never deserialized here. Thread-safe.
  */
 public final class CheckpointCopies {
@@ -37,10 +40,7 @@ public final class CheckpointCopies {
     private final JobContext job;
 
     @GuardedBy("this")
-    private final Map<Integer, byte[]> states = new HashMap<>();
-
-    /** The checkpoints with which tasks have last continued after a time limit. */
-    private final Map<Integer, Digest> continuedWith = new ConcurrentHashMap<>();
+    private final Map<Integer, OfTask> tasks = new HashMap<>();
 
     @GuardedBy("this")
     private long bytes;
@@ -54,16 +54,24 @@ public final class CheckpointCopies {
     @GuardedBy("this")
     private boolean isClosed;
 
+    /** The checkpoints of one task, by owner. Guarded by the enclosing object. */
+    private static final class OfTask {
+        final Map<String, byte[]> states = new HashMap<>();
+
+        /** The states with which the task has last continued after a time limit. */
+        final Map<String, Digest> continuedWith = new HashMap<>();
+
+        BiConsumer<String, byte[]> listener = (_, _) -> {};
+    }
+
     public CheckpointCopies(JobContext job) {
         this.job = job;
     }
 
-    /** Starts to copy from a space, unless that has been done, and forgets finished tasks. Does not block. */
+    /** Starts to copy from a space, unless that has been done. Does not block. */
     void follow(SpaceClient client) {
         var registered = new CompletableFuture<SpaceLease>();
         synchronized (this) {
-            states.entrySet().removeIf(each -> job.lifecycle().future(each.getKey()) == null);
-            bytes = states.values().stream().mapToLong(state -> state.length).sum();
             if (client.equals(watched) || isClosed) {
                 return;
             }
@@ -91,20 +99,41 @@ public final class CheckpointCopies {
         watched = client.equals(watched) ? null : watched;
     }
 
+    /** Returns the record of an unfinished task, which is dropped when the task ends. */
+    @GuardedBy("this")
+    private OfTask recordOf(SubmittedTask task) {
+        OfTask known = tasks.get(task.number());
+        if (known == null) {
+            known = new OfTask();
+            tasks.put(task.number(), known);
+            task.atEnd(() -> forget(task.number()));
+        }
+        return known;
+    }
+
+    private synchronized void forget(int task) {
+        OfTask known = tasks.remove(task);
+        if (known != null) {
+            bytes -= known.states.values().stream().mapToLong(state -> state.length).sum();
+        }
+    }
+
     /** An older checkpoint is as valid as a newer one, so a full store keeps what it has. */
     private synchronized void keep(TaskCheckpoint checkpoint) {
-        TaskFuture<?> future = checkpoint.task == null ? null : job.lifecycle().future(checkpoint.task);
-        if (checkpoint.task == null || checkpoint.state == null || future == null) {
+        SubmittedTask task = checkpoint.task == null ? null : job.lifecycle().task(checkpoint.task);
+        if (task == null || checkpoint.owner == null || checkpoint.state == null) {
             return;
         }
-        byte[] older = states.get(checkpoint.task);
+        OfTask known = recordOf(task);
+        known.listener.accept(checkpoint.owner, checkpoint.state);
+        byte[] older = known.states.get(checkpoint.owner);
         long growth = checkpoint.state.length - (older == null ? 0 : older.length);
-        if (bytes + growth <= MAX_BYTES) {
-            states.put(checkpoint.task, checkpoint.state);
-            bytes += growth;
-            if (older == null) {
-                future.addHistory("the program has a copy of its checkpoint");
+        if (bytes + growth <= MAX_BYTES && tasks.containsKey(task.number())) {
+            if (known.states.isEmpty()) {
+                task.future().addHistory("the program has a copy of its checkpoint");
             }
+            known.states.put(checkpoint.owner, checkpoint.state);
+            bytes += growth;
         }
     }
 
@@ -112,68 +141,115 @@ public final class CheckpointCopies {
      * Asks the space whether a task has another checkpoint than at its previous time limit. An outage counts as progress,
      * because it must not fail the task.
      */
-    public CompletableFuture<Boolean> hasAdvanced(int task) {
+    public CompletableFuture<Boolean> hasAdvanced(int task, String owner) {
         SpaceLink link = job.outage().link();
         if (link == null) {
             return CompletableFuture.completedFuture(true);
         }
         return link.client()
-                .readIfExists(TaskCheckpoint.template(job.id(), task), TimeUnit.SECONDS.toMillis(ANSWER_SECONDS))
+                .readIfExists(TaskCheckpoint.template(job.id(), task, owner), TimeUnit.SECONDS.toMillis(ANSWER_SECONDS))
                 .future()
                 .handleAsync(
                         (found, failure) -> failure == null
                                 ? found.map(checkpoint -> checkpoint.state)
-                                        .filter(state -> isNew(task, state))
+                                        .filter(state -> isNew(task, owner, Digest.of(state)))
                                         .isPresent()
                                 : SpaceLink.isOutage(failure),
                         job.grid().callbacks());
     }
 
-    private boolean isNew(int number, byte[] state) {
+    private synchronized boolean isNew(int number, String owner, Digest state) {
         SubmittedTask task = job.lifecycle().task(number);
         if (task == null) {
             return false;
         }
-        Digest now = Digest.of(state);
-        Digest before = continuedWith.put(number, now);
-        if (before == null) {
+        Map<String, Digest> continuedWith = recordOf(task).continuedWith;
+        if (continuedWith.isEmpty()) {
             task.future().addHistory("continues from its checkpoint after a time limit");
-            task.atEnd(() -> continuedWith.remove(number));
         }
-        return !now.equals(before);
+        return !state.equals(continuedWith.put(owner, state));
+    }
+
+    /**
+     * Writes the checkpoints with which a task starts, and waits for the end of an outage if there are any.
+     *
+     * @param listener receives the owner and the state of each of the task's checkpoints; must not block
+     */
+    public void resume(SubmittedTask task, List<TaskCheckpoint> earlier, BiConsumer<String, byte[]> listener) {
+        synchronized (this) {
+            recordOf(task).listener = listener;
+        }
+        SpaceLink link = job.outage().link();
+        if (link != null) {
+            follow(link.client()); // nothing else does so for a space that belongs to this program
+        }
+        if (earlier.isEmpty()) {
+            return;
+        }
+        task.future().addHistory("continues from a checkpoint in the cache");
+        earlier.forEach(this::keep);
+        try {
+            while (!tryWrite(earlier) && job.outage().awaitEnd()) {
+                LOG.log(Level.DEBUG, "Sending the checkpoints of a task again after an outage");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RejectedExecutionException("interrupted while sending a checkpoint; nothing was submitted", e);
+        }
+    }
+
+    private boolean tryWrite(List<TaskCheckpoint> entries) throws InterruptedException {
+        SpaceLink link = job.outage().link();
+        try {
+            if (link != null) {
+                writeMissing(link.client(), entries);
+            }
+            return link != null;
+        } catch (ExecutionException | TimeoutException e) {
+            job.outage().report(e);
+            return false;
+        }
     }
 
     /** Writes the checkpoints that a space lacks. The job's entry must have been sent. */
     public void restore(SpaceClient client) throws InterruptedException, ExecutionException, TimeoutException {
         follow(client);
-        Map<Integer, byte[]> all;
+        List<TaskCheckpoint> all = new ArrayList<>();
         synchronized (this) {
-            all = Map.copyOf(states);
+            tasks.forEach((task, known) -> known.states.forEach((owner, state) -> {
+                TaskCheckpoint entry = TaskCheckpoint.template(job.id(), task, owner);
+                entry.state = state;
+                all.add(entry);
+            }));
         }
-        List<CompletableFuture<?>> writes = new ArrayList<>();
-        all.forEach((task, state) -> {
-            TaskCheckpoint entry = TaskCheckpoint.template(job.id(), task);
-            entry.state = state;
-            writes.add(client.readIfExists(TaskCheckpoint.template(job.id(), task), 0)
-                    .future()
-                    .thenCompose(found -> found.isPresent()
-                            ? CompletableFuture.completedFuture(null)
-                            : client.write(entry, Long.MAX_VALUE).thenAccept(lease -> {}))
-                    .exceptionally(failure -> {
-                        if (SpaceLink.isOutage(failure)) {
-                            throw new CompletionException(failure);
-                        }
-                        job.print("Task " + task + " starts again without its checkpoint, which the space has refused: "
-                                + failure.getMessage());
-                        return null;
-                    }));
-        });
-        CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).get(ANSWER_SECONDS, TimeUnit.SECONDS);
+        writeMissing(client, all);
+    }
+
+    private void writeMissing(SpaceClient client, List<TaskCheckpoint> entries)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        CompletableFuture.allOf(entries.stream().map(entry -> writeIfMissing(client, entry)).toArray(CompletableFuture[]::new))
+                .get(ANSWER_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private CompletableFuture<?> writeIfMissing(SpaceClient client, TaskCheckpoint entry) {
+        return client.readIfExists(TaskCheckpoint.template(job.id(), requireNonNull(entry.task), requireNonNull(entry.owner)), 0)
+                .future()
+                .thenCompose(found -> found.isPresent()
+                        ? CompletableFuture.completedFuture(null)
+                        : client.write(entry, JobLeaseRenewer.SHARED_LEASES * job.leaseMillis()).thenAccept(lease -> {}))
+                .exceptionally(failure -> {
+                    if (SpaceLink.isOutage(failure)) {
+                        throw new CompletionException(failure);
+                    }
+                    job.print("Task " + entry.task + " starts again without its checkpoint, which the space has refused: "
+                            + failure.getMessage());
+                    return null;
+                });
     }
 
     synchronized void close() {
         isClosed = true;
-        states.clear();
+        tasks.clear();
         watch.thenAccept(SpaceLease::cancelAsync);
     }
 }

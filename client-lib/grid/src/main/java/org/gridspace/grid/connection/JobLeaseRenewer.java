@@ -1,5 +1,8 @@
 package org.gridspace.grid.connection;
 
+import org.gridspace.grid.state.JobLifecycle;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.task.TaskCheckpoint;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class JobLeaseRenewer {
 
     /**
-     * Lease of shared entries and attempt markers, in job leases. Tasks write them with the same lease as results; the
+     * Lease of shared entries, checkpoints and attempt markers, in job leases. Tasks write them with the same lease as results; the
      * master renews them because only it knows whether they are still needed.
      */
-    private static final int SHARED_LEASES = 5;
+    static final int SHARED_LEASES = 5;
 
     private final SpaceClient client;
 
@@ -41,6 +44,8 @@ final class JobLeaseRenewer {
 
     private final SharedEntry shared = new SharedEntry();
     private final TaskAttempt attempts = new TaskAttempt();
+    private final TaskCheckpoint checkpoints = new TaskCheckpoint();
+    private final JobLifecycle tasks;
     private DualClockTime sharedRenewed = DualClockTime.now(); // confined to the lease thread
 
     @GuardedBy("this")
@@ -75,14 +80,15 @@ final class JobLeaseRenewer {
     }
 
     /** @param onExpired called when one of the entries has disappeared; must not block */
-    JobLeaseRenewer(SpaceClient client, UUID job, long leaseMillis, Consumer<Throwable> onExpired) {
+    JobLeaseRenewer(SpaceClient client, JobContext job, Consumer<Throwable> onExpired) {
         this.onExpired = onExpired;
         this.client = client;
 
-        this.leaseMillis = leaseMillis;
-
-        shared.job = job;
-        attempts.job = job;
+        this.leaseMillis = job.leaseMillis();
+        this.tasks = job.lifecycle();
+        shared.job = job.id();
+        attempts.job = job.id();
+        checkpoints.job = job.id();
     }
 
     /** Starts renewing leases on the lease thread, until {@link #cancelAll} is called. */
@@ -124,6 +130,7 @@ final class JobLeaseRenewer {
             sharedRenewed = now;
             Renewals.renewAll(client, shared, SHARED_LEASES * leaseMillis);
             Renewals.renewAll(client, attempts, SHARED_LEASES * leaseMillis);
+            Renewals.renewOrRemove(client, checkpoints, SHARED_LEASES * leaseMillis, each -> each.task != null && tasks.task(each.task) != null);
         }
     }
 

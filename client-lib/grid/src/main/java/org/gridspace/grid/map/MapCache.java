@@ -354,6 +354,11 @@ public final class MapCache {
         }
 
         @Override
+        public @Nullable Digest checkpointKey(int taskNumber) {
+            return count == 1 ? keys.at(0, cache.keys().settler()) : null;
+        }
+
+        @Override
         public int countIn(@Nullable Object value) {
             return successesIn(plan.parse(value, 0, count));
         }

@@ -1,5 +1,8 @@
 package org.gridspace.grid.outcome;
 
+import org.gridspace.grid.connection.CheckpointCopies;
+import org.gridspace.grid.cache.CachedCheckpoints;
+import org.gridspace.failure.TaskFailed;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -49,6 +52,8 @@ public final class TaskRecorder {
     @GuardedBy("this")
     private boolean isOver;
 
+    private volatile @Nullable CachedCheckpoints checkpoints;
+
     public TaskRecorder(
             @Nullable JobCache cache,
             @Nullable CacheMiss miss,
@@ -60,6 +65,15 @@ public final class TaskRecorder {
         this.failures = failures;
         this.packed = packed;
         this.captured = captured;
+    }
+
+    /** Gives the space the task's checkpoints from the cache, and has its later ones stored. Call this before the task is sent. */
+    public void resume(SubmittedTask task, CheckpointCopies copies) {
+        if (cache != null && miss != null) {
+            CachedCheckpoints cached = cache.checkpointsOf(miss, task.number(), DISK);
+            checkpoints = cached;
+            copies.resume(task, cached.load(), cached::save);
+        }
     }
 
     /** Has a result copied while it is read into a future, because it may turn out to be the task's outcome. */
@@ -81,7 +95,8 @@ public final class TaskRecorder {
         Runnable saving = failures == null || vote.isCancellation()
                 ? null
                 : failures.saverOf(task, packed, captured, vote.value(), vote.failure(), vote.result());
-        run(saving != null || copy != null && miss != null && (copy.isSlow() || miss.isSlow()), then, () -> {
+        boolean isSlow = saving != null || copy != null && miss != null && (copy.isSlow() || miss.isSlow());
+        run(isSlow, !vote.isCancellation(), then, () -> {
             if (cache != null && miss != null && copy != null) {
                 cache.keep(miss, task.number(), vote, copy);
             }
@@ -94,18 +109,23 @@ public final class TaskRecorder {
     /** Like {@link #onOutcome}, for a task that has no result. */
     void onFailure(SubmittedTask task, GridException why, Runnable then) {
         Runnable saving = failures == null ? null : failures.saverOf(task, packed, captured, null, why, null);
-        run(saving != null, then, saving == null ? () -> {} : saving);
+        run(saving != null, why instanceof TaskFailed, then, saving == null ? () -> {} : saving);
     }
 
-    private static void run(boolean isSlow, Runnable then, Runnable writing) {
+    /** @param isFinal whether the task itself has ended, so that a later run must not continue from its checkpoints */
+    private void run(boolean isSlow, boolean isFinal, Runnable then, Runnable writing) {
+        CachedCheckpoints obsolete = isFinal ? checkpoints : null;
         Runnable both = () -> {
             try {
                 writing.run();
+                if (obsolete != null) {
+                    obsolete.delete();
+                }
             } finally {
                 then.run();
             }
         };
-        if (isSlow) {
+        if (isSlow || obsolete != null && obsolete.isSlow()) {
             DISK.execute(both);
         } else {
             both.run();

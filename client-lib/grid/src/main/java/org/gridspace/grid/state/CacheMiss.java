@@ -1,5 +1,6 @@
 package org.gridspace.grid.state;
 
+import org.gridspace.code.digest.Digest;
 import org.gridspace.cache.ResultKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,11 @@ public interface CacheMiss {
     /** Returns the keys for the task's value, or null if none of it is to be stored. Throws {@code NotCacheableException}. */
     @Nullable
     ResultKeys keysOf(@Nullable Object value, int taskNumber);
+
+    /** Returns the key for the task's checkpoints, or null if they are not stored. Throws {@code NotCacheableException}. */
+    default @Nullable Digest checkpointKey(int taskNumber) {
+        return null;
+    }
 
     /** Returns the number of results in the task's value. */
     default int countIn(@Nullable Object value) {

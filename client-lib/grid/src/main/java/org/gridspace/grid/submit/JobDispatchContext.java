@@ -1,5 +1,6 @@
 package org.gridspace.grid.submit;
 
+import org.gridspace.task.TaskCheckpoint;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -175,7 +176,7 @@ public final class JobDispatchContext implements DispatchContext {
             return CompletableFuture.completedFuture(false);
         }
         return checkpoints
-                .hasAdvanced(task.number())
+                .hasAdvanced(task.number(), TaskCheckpoint.SHARED)
                 .thenApplyAsync(
                         hasAdvanced -> {
                             if (hasAdvanced) {

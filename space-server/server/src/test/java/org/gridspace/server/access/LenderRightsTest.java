@@ -1,5 +1,6 @@
 package org.gridspace.server.access;
 
+import org.gridspace.task.TaskCheckpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.gridspace.server.access.RawSession.LONG;
@@ -184,6 +185,8 @@ class LenderRightsTest extends JobScenario {
         }
         if (entry instanceof WorkerReportEntry report) {
             report.worker = workerOf(Role.LENDER);
+        } else if (entry instanceof TaskCheckpoint checkpoint) {
+            checkpoint.owner = TaskCheckpoint.SHARED;
         } else if (entry instanceof SubtaskResultEntry result) {
             result.root = 0;
             result.subtask = 9L;

@@ -1,5 +1,6 @@
 package org.gridspace.sandbox.runtime.grid;
 
+import org.gridspace.travel.TaskDataKey;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValueCache.Owner, TaskFiles.Owner {
     private static final int MAX_NOTE = 1_000;
     private static final int MAX_NAME = 200;
-    private static final String CHECKPOINT = "checkpoint";
     /**
      * Prefix of a lock's name in the space, which keeps a job's own locks separate from the locks of its shared values.
      */
@@ -123,7 +123,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     @Override
     public void checkpoint(Serializable state) {
         TaskCheckpoint now = TaskCheckpoint.template(job, task);
-        now.state = seal(CheckpointAndSubtaskSerializer.bytes(state), state, CHECKPOINT, task);
+        now.state = seal(CheckpointAndSubtaskSerializer.bytes(state), state, TaskDataKey.CHECKPOINT, task);
         if (keepsCheckpoints()) {
             MemoryOrder.release();
             guard.save(now);
@@ -241,7 +241,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // The warning is part of the task's own output.
     private @Nullable Object restored(byte[] state) {
         try {
-            return open(state, CHECKPOINT, task);
+            return open(state, TaskDataKey.CHECKPOINT, task);
         } catch (UntrustedDataException e) {
             guard.onCheckpointUnusable();
             System.err.println("Warning: task " + task
