@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.grid.connection.CheckpointCopies;
 import java.util.List;
 import java.util.Objects;
@@ -235,7 +236,7 @@ final class TaskSubmitter {
             connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
             BatchAttempt batch = future.attempt();
             boolean isIdempotent = context.options().scheduling().isIdempotent() || future.handlerAttempt() != null;
-            entry.task = new TaskLineage(isIdempotent, batch != null && batch.count() > 1, List.of())
+            entry.task = new TaskLineage(isIdempotent, batch != null && batch.count() > 1, TaskCheckpoint.SHARED, List.of())
                     .prependTo(packed.bytes());
             var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
             if (route == null) {

@@ -19,7 +19,7 @@ public final class TaskCheckpoint extends JobBound {
     /** The {@link #owner} of a checkpoint from which any worker may continue. */
     public static final String SHARED = "";
 
-    /** The key of the only owner whose workers may use this checkpoint, or {@link #SHARED}. */
+    /** Under a quorum, the key of the only owner whose workers may use this checkpoint; otherwise {@link #SHARED}. */
     public @Nullable String owner;
 
     /** The task's number within the job. */

@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
  * thread-safe.
  */
 public final class TaskDataKey {
-    /** The name of an empty file in the jar of a job with a quorum. Such a job's attempts must not share checkpoints. */
+    /** The name of an empty file in the jar of a job with a quorum. Such a job's attempts must not influence each other. */
     public static final String QUORUM_FILE = "META-INF/gridspace/quorum";
 
     /** The purpose of the value of a shared object's field. Its number is 0. */

@@ -1,5 +1,7 @@
 package org.gridspace.grid.connection;
 
+import java.util.HashSet;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
@@ -56,6 +58,7 @@ public final class CheckpointCopies {
 
     /** The checkpoints of one task, by owner. Guarded by the enclosing object. */
     private static final class OfTask {
+        final Set<String> owners = new HashSet<>();
         final Map<String, byte[]> states = new HashMap<>();
 
         /** The states with which the task has last continued after a time limit. */
@@ -125,6 +128,7 @@ public final class CheckpointCopies {
             return;
         }
         OfTask known = recordOf(task);
+        known.owners.add(checkpoint.owner);
         known.listener.accept(checkpoint.owner, checkpoint.state);
         byte[] older = known.states.get(checkpoint.owner);
         long growth = checkpoint.state.length - (older == null ? 0 : older.length);
@@ -135,6 +139,12 @@ public final class CheckpointCopies {
             known.states.put(checkpoint.owner, checkpoint.state);
             bytes += growth;
         }
+    }
+
+    /** Returns the owners of which a checkpoint of a task has been seen. */
+    public synchronized Set<String> ownersOf(int task) {
+        OfTask known = tasks.get(task);
+        return known == null ? Set.of() : Set.copyOf(known.owners);
     }
 
     /**

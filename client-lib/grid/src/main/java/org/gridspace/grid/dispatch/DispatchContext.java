@@ -64,8 +64,13 @@ public interface DispatchContext {
     /**
      * Accepts a result that {@linkplain TaskResultEntry#isAtTimeLimit is at a time limit} if its task has a new checkpoint.
      * The future never fails. If it is true, the task must run again, and the result must not be read.
+     *
+     * @param checkpointOwner see {@link org.gridspace.task.TaskCheckpoint#owner}
      */
-    CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result);
+    CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result, String checkpointOwner);
+
+    /** Returns the keys of the owners that are known to have a checkpoint of a task. */
+    Set<String> checkpointOwners(DispatchedTask task);
 
     /** Releases a result that will not be read. May block. */
     void discard(TaskResultEntry result);

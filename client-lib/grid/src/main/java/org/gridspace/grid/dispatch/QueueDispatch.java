@@ -1,5 +1,6 @@
 package org.gridspace.grid.dispatch;
 
+import org.gridspace.task.TaskCheckpoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -379,7 +380,7 @@ final class QueueDispatch implements TaskDispatch {
     }
 
     private void continueOrRead(TaskRunRequest order, TaskResultEntry result, long arrivedNanos) {
-        context.tryContinue(order.task(), result)
+        context.tryContinue(order.task(), result, TaskCheckpoint.SHARED)
                 .thenAcceptAsync(
                         continues -> {
                             if (continues) {

@@ -1,5 +1,6 @@
 package org.gridspace.grid.dispatch;
 
+import org.gridspace.travel.TaskLineage;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -152,16 +153,18 @@ final class TaskScheduler {
                 return false;
             }
             task.dispatchedTask().addHistory("assigned to " + choice.worker() + ", " + choice.why());
-            assign(task, choice.worker());
+            task.addAssignment(send(task, choice.worker()));
         }
         return true;
     }
 
-    private void assign(TaskState task, CandidateWorker worker) {
+    private TaskAssignment send(TaskState task, CandidateWorker worker) {
         QueuedTaskEntry entry = task.dispatchedTask().newAttempt(worker.queue(), "");
+        if (scheduling.needs().quorum() > 1) {
+            entry.task = TaskLineage.withCheckpointOwner(Objects.requireNonNull(entry.task), task.checkpointOwnerAt(worker));
+        }
         var assignment = new TaskAssignment(worker, clock.getAsLong(), entry, channel.open(entry));
         selector.recordAssignment(worker);
-        task.addAssignment(assignment);
         assignment.attempt().send(new TaskChannel.Listener() {
             @Override
             public void onLost() {
@@ -178,6 +181,7 @@ final class TaskScheduler {
                 dispatcherExecutor.execute(() -> onAssignmentRejected(task, assignment, why));
             }
         });
+        return assignment;
     }
 
     private void whenRecalled(
@@ -223,7 +227,7 @@ final class TaskScheduler {
 
         if (task.isOver() || !assignment.worker().isAvailable()) {
             whenRecalled(assignment.attempt().recallWhenReturned(), task, assignment, "is no longer available");
-        } else if (queued.isEmpty() && selector.hasIdle(task) && assignment.tryStartCheck(now)) {
+        } else if (queued.isEmpty() && selector.hasIdle(task) && assignment.tryStartCheck(now) && !task.checkpointOwners().contains(task.checkpointOwnerAt(assignment.worker()))) {
             whenRecalled(
                     assignment.attempt().recall(),
                     task,
@@ -315,32 +319,44 @@ final class TaskScheduler {
             removeAssignment(task, assignment);
             return false;
         }
-        selector.recordResult(assignment.worker(), assignment.ageMillis(clock.getAsLong()));
-        long now = System.nanoTime();
-        DispatchedTask dispatched = task.dispatchedTask();
-        CompletableFuture<Boolean> continuing = result.isAtTimeLimit()
-                ? context.tryContinue(dispatched, result)
-                : CompletableFuture.completedFuture(false);
-        continuing.thenAcceptAsync(
-                continues -> {
-                    if (continues) {
-                        dispatcherExecutor.execute(() -> onTimeUp(task, assignment));
-                    } else {
-                        dispatched
-                                .read(result, context.isTrusted(result), now)
-                                .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor);
-                    }
-                },
-                threads);
+        if (result.isAtTimeLimit()) { // meanwhile, the worker's slot stays reserved for the task
+            context.tryContinue(task.dispatchedTask(), result, task.checkpointOwnerAt(assignment.worker()))
+                    .thenAcceptAsync(continues -> onAnswer(task, assignment, result, continues), dispatcherExecutor);
+        } else {
+            onAnswer(task, assignment, result, false);
+        }
         return true;
     }
 
-    private void onTimeUp(TaskState task, TaskAssignment assignment) {
-        removeAssignment(task, assignment);
-        if (!task.isDecided()) {
-            task.markDecided();
-            listener.onTimeUp(task.order(), assignment.worker().workerId());
+    private void onAnswer(TaskState task, TaskAssignment assignment, TaskResultEntry result, boolean continues) {
+        long millis = assignment.ageMillis(clock.getAsLong());
+        selector.recordResult(assignment.worker(), millis);
+        task.addWork(millis);
+        if (continues) {
+            removeAssignment(task, assignment);
+            onTimeUp(task, assignment.worker());
+            return;
         }
+        long now = System.nanoTime();
+        DispatchedTask dispatched = task.dispatchedTask();
+        threads.execute(() -> dispatched
+                .read(result, context.isTrusted(result), now)
+                .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor));
+    }
+
+    /** Under a quorum, only one of the task's attempts has ended, and it continues where its checkpoint is valid. */
+    private void onTimeUp(TaskState task, CandidateWorker worker) {
+        if (task.isDecided()) {
+            return;
+        } else if (scheduling.needs().quorum() == 1) {
+            task.markDecided();
+            listener.onTimeUp(task.order(), worker.workerId());
+            return;
+        }
+        if (worker.isAvailable() && task.accepts(worker)) {
+            task.addContinuation(send(task, worker));
+        }
+        awaitingWorker.add(task);
     }
 
     private boolean isAnswer(TaskResultEntry result, TaskAssignment assignment) {

@@ -1,5 +1,9 @@
 package org.gridspace.grid.dispatch;
 
+import org.gridspace.task.TaskCheckpoint;
+import org.gridspace.job.Owner;
+import java.util.Set;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +19,9 @@ final class TaskState {
     /** Maximum number of assignments beyond the quorum, and of disagreeing results, before the task is given up. */
     private static final int MAX_EXTRA_ATTEMPTS = 2;
 
+    /** The time for which an undecided task waits for an owner that has a checkpoint. A lender may work only at night. */
+    static final long ABSENCE_MILLIS = Duration.ofDays(1).toMillis();
+
     private final Scheduling scheduling;
     private final DispatchContext context;
     private final List<TaskAssignment> assignments = new ArrayList<>();
@@ -23,6 +30,7 @@ final class TaskState {
     private final List<List<Ballot>> voteGroups = new ArrayList<>();
 
     private TaskRunRequest order;
+    private long workedMillis;
     private @Nullable OwnerReputation reputableOwner;
     private @Nullable OwnerReputation avoidedOwner;
     private boolean hasBegun;
@@ -86,6 +94,33 @@ final class TaskState {
         hasBegun = true;
         stuckSinceMillis = -1;
         assignments.add(assignment);
+    }
+
+    /**
+     * Records an assignment that continues an attempt under a quorum. An untrusted owner may only pretend to make progress, so
+     * its attempt stops counting after many continuations.
+     */
+    void addContinuation(TaskAssignment assignment) {
+        Owner owner = assignment.worker().reputation().owner();
+        order = order.continuedBy(owner);
+        if (!context.trusts(owner) && order.continuationsBy(owner) >= TaskSupervisor.MAX_CONTINUATIONS) {
+            assignment.markSlow();
+        }
+        assignments.add(assignment);
+    }
+
+    void addWork(long millis) {
+        workedMillis += millis;
+    }
+
+    /** Returns the {@linkplain TaskCheckpoint#owner owner of the checkpoint} that a worker uses. */
+    String checkpointOwnerAt(CandidateWorker worker) {
+        return scheduling.needs().quorum() == 1 ? TaskCheckpoint.SHARED : worker.reputation().owner().key();
+    }
+
+    /** Returns the keys of the owners that have a checkpoint of their own. */
+    Set<String> checkpointOwners() {
+        return scheduling.needs().quorum() == 1 ? Set.of() : context.checkpointOwners(dispatchedTask());
     }
 
     /** A rerun needs no quorum, because its worker is trusted. */
@@ -212,8 +247,17 @@ final class TaskState {
             stuckSinceMillis = -1;
             return false;
         }
+        if (stuckSinceMillis < 0 && !hasMore) {
+            dispatchedTask().addHistory("waits for a further owner, because " + describeVotes());
+        }
         stuckSinceMillis = stuckSinceMillis < 0 ? nowMillis : stuckSinceMillis;
-        return hasMore || nowMillis - stuckSinceMillis > (beyond == 0 ? 20_000 : 2_000);
+        return hasMore || nowMillis - stuckSinceMillis > patienceMillis(beyond == 0 ? 20_000 : 2_000);
+    }
+
+    /** Returns how long to wait for a further owner. The more work a failure would waste, the longer that is. */
+    private long patienceMillis(long leastMillis) {
+        List<String> voters = ballots().map(ballot -> checkpointOwnerAt(ballot.from)).toList();
+        return Math.max(workedMillis, voters.containsAll(checkpointOwners()) ? leastMillis : ABSENCE_MILLIS);
     }
 
     /** Returns whether there are so many different results that no more workers are asked. */

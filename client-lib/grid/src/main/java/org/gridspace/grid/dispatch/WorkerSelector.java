@@ -157,14 +157,20 @@ final class WorkerSelector {
 
     /**
      * Returns the eligible worker with free capacity that is expected to deliver a result first, or null if there is
-     * none. The worker on which the task has failed is chosen only if no other is eligible.
+     * none. An owner with a checkpoint goes first. The worker on which the task has failed is chosen only if no other is eligible.
      */
     @Nullable
     Choice pick(TaskState task) {
         Predicate<CandidateWorker> elsewhere = worker -> task.isEligible(worker) && !task.hasFailedAt(worker);
         Predicate<OwnerReputation> allowed = ownersFor(task);
         boolean hasOther = available.best(allowed, elsewhere) != null;
-        CandidateWorker best = free.best(allowed, hasOther ? elsewhere : task::isEligible);
+        Predicate<CandidateWorker> suitable = hasOther ? elsewhere : task::isEligible;
+        Set<String> begun = task.checkpointOwners();
+        CandidateWorker resuming = begun.isEmpty() ? null : free.best(allowed.and(each -> begun.contains(each.owner().key())), suitable);
+        if (resuming != null) {
+            return new Choice(resuming, "whose owner has a checkpoint");
+        }
+        CandidateWorker best = free.best(allowed, suitable);
         String rank = free.size() == 1
                 ? "the only one that is free"
                 : "the fastest eligible one of " + free.size() + " free workers";

@@ -171,12 +171,12 @@ public final class JobDispatchContext implements DispatchContext {
     }
 
     @Override
-    public CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result) {
+    public CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result, String checkpointOwner) {
         if (trusted.needsProof() && !isTrusted(result)) {
             return CompletableFuture.completedFuture(false);
         }
         return checkpoints
-                .hasAdvanced(task.number(), TaskCheckpoint.SHARED)
+                .hasAdvanced(task.number(), checkpointOwner)
                 .thenApplyAsync(
                         hasAdvanced -> {
                             if (hasAdvanced) {
@@ -185,6 +185,11 @@ public final class JobDispatchContext implements DispatchContext {
                             return hasAdvanced;
                         },
                         grid.callbacks());
+    }
+
+    @Override
+    public Set<String> checkpointOwners(DispatchedTask task) {
+        return checkpoints.ownersOf(task.number());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.gridspace.grid.dispatch;
 
+import java.util.HashSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,10 @@ final class FakeJob implements TaskChannel, DispatchContext {
     final List<Sent> sent = new ArrayList<>();
     final List<TaskResultEntry> discarded = new ArrayList<>();
     final List<String> workers = new ArrayList<>();
+
+    /** The owners that have a checkpoint of task 0. */
+    final Set<String> checkpointOwners = new HashSet<>();
+
     boolean isForTrustedWorkersOnly;
     boolean isStandingGrid = true;
     boolean isSecured = true;
@@ -131,6 +136,7 @@ final class FakeJob implements TaskChannel, DispatchContext {
         public QueuedTaskEntry newAttempt(String queue, String avoids) {
             QueuedTaskEntry entry = QueuedTaskEntry.template(ID, number);
             entry.attempt = ++attempts;
+            entry.task = new byte[] {(byte) number};
             entry.queue = queue;
             entry.avoids = avoids;
             entry.runsAlone = runsAlone ? true : null;
@@ -307,8 +313,16 @@ final class FakeJob implements TaskChannel, DispatchContext {
     }
 
     @Override
-    public CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result) {
+    public CompletableFuture<Boolean> tryContinue(DispatchedTask task, TaskResultEntry result, String checkpointOwner) {
+        if (hasAdvanced) {
+            checkpointOwners.add(checkpointOwner);
+        }
         return CompletableFuture.completedFuture(hasAdvanced);
+    }
+
+    @Override
+    public Set<String> checkpointOwners(DispatchedTask task) {
+        return task.number() == 0 ? checkpointOwners : Set.of();
     }
 
     @Override

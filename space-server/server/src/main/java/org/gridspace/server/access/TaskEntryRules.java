@@ -1,5 +1,6 @@
 package org.gridspace.server.access;
 
+import org.gridspace.task.TaskCheckpoint;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.gridspace.wire.Request;
  * The entry access rules for the scoped session of a task. The engine confines such a session to its job. These rules
  * also deny access to the entries that Gridspace uses to run the job, except for those that belong to the task. The
  * rules are the same for every member, because the requests come from the task's code, except for the queue of
- * subtasks. Confined to the space's thread.
+ * subtasks and the owner of checkpoints. Confined to the space's thread.
  */
 final class TaskEntryRules implements EntryRules {
     private static final List<String> INHERITED_FIELDS = List.of("code", "inputs", "owner", "sandbox");
@@ -87,7 +88,9 @@ final class TaskEntryRules implements EntryRules {
 
     private boolean mayChange(EntryFields entry) throws AccessRefusedException {
         EntryKind kind = entry.kind();
-        if (kind == EntryKind.CHECKPOINT || kind == EntryKind.PROGRESS) {
+        if (kind == EntryKind.CHECKPOINT) {
+            return entry.has("task", task().rootNumber()) && isOwnOrShared(entry);
+        } else if (kind == EntryKind.PROGRESS) {
             return entry.has("task", task().rootNumber());
         } else if (kind == EntryKind.TASK) {
             return entry.isOf(QueuedTaskEntry.class)
@@ -96,6 +99,15 @@ final class TaskEntryRules implements EntryRules {
                     && entry.has("root", task().rootNumber());
         }
         return kind == EntryKind.APPLICATION || kind == EntryKind.SHARED_VALUE;
+    }
+
+    /** Under a quorum, a checkpoint of one owner must not reach another, or their votes would not be independent. */
+    private boolean isOwnOrShared(EntryFields checkpoint) throws AccessRefusedException {
+        if (!checkpoint.hasText("owner", TaskCheckpoint.SHARED)) {
+            return checkpoint.hasText("owner", caller.member().owner());
+        }
+        EntryFields job = caller.jobOf(task());
+        return !(job != null && job.plain("quorum") instanceof Number quorum && quorum.intValue() > 1);
     }
 
     @Override

@@ -260,6 +260,29 @@ class JobProtectionTest extends JobScenario {
         assertAccepted(task.ask(n -> new Request.AcquireLock(n, "lock", 0)));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"LENDER", "WORKER", "ADMIN"})
+    void scopedSession_underAQuorum_reachesOnlyTheCheckpointOfItsOwner(Role role) throws Exception {
+        JobSpecEntry spec = spec(job);
+        spec.quorum = 2;
+        ada.put(spec);
+        RawSession worker = open(role);
+        RawSession task = scope(worker, role, submitAndLease(worker, task(job, 0)));
+
+        for (String owner : Arrays.asList("ada", TaskCheckpoint.SHARED, null)) {
+            TaskCheckpoint foreign = TaskCheckpoint.template(job, 0, owner);
+            ada.put(foreign);
+            assertRefused(task.read(foreign), Refusal.OUT_OF_SCOPE);
+            assertRefused(task.takeAll(foreign), Refusal.OUT_OF_SCOPE);
+            assertRefused(task.write(foreign), Refusal.OUT_OF_SCOPE);
+            assertRefused(task.commit(task.begin(), foreign), Refusal.OUT_OF_SCOPE);
+        }
+        TaskCheckpoint own = TaskCheckpoint.template(job, 0, role.toString());
+        assertThat(task.read(own)).isInstanceOf(Reply.NothingFound.class);
+        task.put(own);
+        assertThat(task.take(own)).isInstanceOf(Reply.Found.class);
+    }
+
     @Test
     void subtasks_canBeTakenBackOnlyByTheWorkerOfTheirRoot() throws Exception {
         RawSession lender = open(Role.LENDER);

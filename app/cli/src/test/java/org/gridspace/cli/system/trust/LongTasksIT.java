@@ -1,5 +1,17 @@
 package org.gridspace.cli.system.trust;
 
+import org.gridspace.task.TaskProgress;
+import org.gridspace.client.Survey;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Query;
+import org.gridspace.cli.system.Launched;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import java.util.stream.LongStream;
+import java.util.stream.IntStream;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.SplittableRandom;
+import java.io.Serializable;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -46,10 +58,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests tasks that need longer than their lenders allow, in a secured grid. */
+/**
+ * Tests tasks that need longer than their lenders allow, in a secured grid. The full size is {@code -Dgridspace.test.seconds=20
+ * -Dgridspace.test.limits=15}: tasks of five minutes, with 20 s for each attempt.
+ */
 class LongTasksIT {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final int LIMIT_SECONDS = Integer.getInteger("gridspace.test.seconds", 5);
+    private static final int STEPS_PER_LIMIT = 50;
+    private static final int STEPS = STEPS_PER_LIMIT * Integer.getInteger("gridspace.test.limits", 4);
     private static final String POLICY = """
             grant {
                 permission org.gridspace.policy.SandboxPermission "everythingInside";
@@ -101,6 +118,50 @@ class LongTasksIT {
         }
     }
 
+    /** A program that searches under a quorum, and prints the checksum. Lenders differ in their heaps, and the smallest lies. */
+    static final class Search {
+        static final int TASKS = 2;
+        static final int LIARS_MEBIBYTES = 96;
+
+        private record State(long lender, int step, long sum) implements Serializable {}
+
+        private record Part(int seed, int steps, long stepMillis) implements GridCallable<Long> {
+            @Override
+            public Long call() throws InterruptedException {
+                JobSpace job = JobSpace.current();
+                long lender = Runtime.getRuntime().maxMemory() >> 20;
+                boolean lies = lender < 3 * LIARS_MEBIBYTES / 2;
+                State state = job.<State>restore().orElse(new State(lender, 0, seed));
+                if (state.lender != lender) {
+                    job.progress(0, "foreign checkpoint");
+                }
+                while (state.step < steps) {
+                    job.progress(0, (lies ? "liar " : "honest ") + lender + " " + seed + " " + state.step);
+                    new CountDownLatch(1).await(stepMillis, MILLISECONDS); // stands for the work
+                    state = new State(lender, state.step + 1, next(state.sum) + (lies ? 1 : 0));
+                    job.checkpoint(state);
+                }
+                return state.sum;
+            }
+        }
+
+        static long next(long sum) {
+            return new SplittableRandom(sum).nextLong();
+        }
+
+        @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test reads this line
+        public static void main(String[] args) {
+            JobOptions options = JobOptions.builder().quorum(2).cache("search").build();
+            try (Grid grid = Grid.connect(args[0]);
+                    GridExecutor pool = grid.executor("search", options)) {
+                List<GridFuture<Long>> parts = IntStream.range(0, TASKS)
+                        .mapToObj(seed -> pool.submit(new Part(seed, Integer.parseInt(args[1]), Long.parseLong(args[2]))))
+                        .toList();
+                System.out.println(parts.stream().mapToLong(GridFuture::join).sum());
+            }
+        }
+    }
+
     @BeforeEach
     void start() throws Exception {
         authority = CertificateAuthority.create(
@@ -146,11 +207,11 @@ class LongTasksIT {
         return "jini://" + tracker.address() + "/search";
     }
 
-    private Grid connect(String user) throws Exception {
+    private Grid connect(String member, Role role) throws Exception {
         return closing(Grid.connect(
                 url(),
                 ConnectOptions.builder()
-                        .credentials(issue(user, Role.USER))
+                        .credentials(issue(member, role))
                         .timeout(LONG)
                         .build()));
     }
@@ -164,7 +225,7 @@ class LongTasksIT {
     @Test
     void timeLimit_failsOnlyATaskWithoutANewCheckpoint() throws Exception {
         closing(WorkerNode.start(lender("attic", 256)));
-        GridExecutor pool = job(connect("ada"), JobOptions.builder());
+        GridExecutor pool = job(connect("ada", Role.USER), JobOptions.builder());
 
         assertThat(pool.submit(Tasks.endingInAttempt(3)).get(5, MINUTES)).isEqualTo(3);
         assertThatThrownBy(() -> pool.submit(Tasks.stuckAtACheckpoint()).get(5, MINUTES))
@@ -175,7 +236,7 @@ class LongTasksIT {
     @Test
     void element_ofABatch_neverRestoresTheCheckpointOfAnother() throws Exception {
         closing(WorkerNode.start(lender("attic", 256)));
-        GridExecutor pool = job(connect("ada"), JobOptions.builder());
+        GridExecutor pool = job(connect("ada", Role.USER), JobOptions.builder());
 
         assertThat(pool.map(List.of(1, 2, 3), Tasks.restoringOr()).batch(3).toList())
                 .containsExactly(1, 2, 3);
@@ -186,10 +247,10 @@ class LongTasksIT {
         WorkerConfig attic = lender("attic", 256);
         WorkerNode allDay = closing(WorkerNode.start(attic));
         GridFuture<Integer> endless =
-                job(connect("ada"), JobOptions.builder()).submit(Tasks.endingInAttempt(Integer.MAX_VALUE));
+                job(connect("ada", Role.USER), JobOptions.builder()).submit(Tasks.endingInAttempt(Integer.MAX_VALUE));
         await().atMost(LONG).until(() -> endless.progress().isPresent());
 
-        GridExecutor other = job(connect("bob"), JobOptions.builder());
+        GridExecutor other = job(connect("bob", Role.USER), JobOptions.builder());
         assertThat(other.submit(Tasks.endingInAttempt(1)).get(5, MINUTES)).isOne();
 
         allDay.close();
@@ -200,5 +261,60 @@ class LongTasksIT {
         await().atMost(LONG).until(() -> !evening.suspensionReason().isEmpty());
         await().atMost(LONG).until(() -> evening.stats().inHand() == 0);
         assertThat(endless.isDone()).isFalse();
+    }
+
+    private Launched search(Path keys) {
+        return closing(Launched.program(
+                folder,
+                List.of("-Dgridspace.keys=" + keys, "-Dgridspace.cache.directory=" + folder.resolve("cache")),
+                Search.class,
+                url(),
+                String.valueOf(STEPS),
+                String.valueOf(1_000 * LIMIT_SECONDS / STEPS_PER_LIMIT)));
+    }
+
+    /** Returns a live list of the notes with which tasks begin their steps. */
+    private List<String> watchSteps() throws Exception {
+        List<String> notes = new CopyOnWriteArrayList<>();
+        SpaceClient client = ((RemoteSpace) connect("observer", Role.ADMIN).space()).client();
+        new Survey(client)
+                .<TaskProgress>watchEntries(List.of(Query.like(new TaskProgress())), each -> notes.add(each.note), () -> {})
+                .get();
+        return notes;
+    }
+
+    private static List<String> honest(List<String> steps) {
+        return steps.stream().filter(step -> step.startsWith("honest")).toList();
+    }
+
+    @Test
+    void quorum_withALiar_anAbsentLender_andAKilledMaster_givesTheChecksumOfThreads() throws Exception {
+        List<String> steps = watchSteps();
+        WorkerConfig cellar = lender("cellar", 384);
+        WorkerNode leaving = closing(WorkerNode.start(cellar));
+        closing(WorkerNode.start(lender("attic", 256)));
+        closing(WorkerNode.start(lender("liar", Search.LIARS_MEBIBYTES)));
+        Path ada = issue("ada", Role.USER);
+        Launched killed = search(ada);
+
+        await().atMost(LONG).until(() -> honest(steps).size() >= STEPS);
+        leaving.close();
+        int beforeAbsence = steps.size();
+        await().atMost(LONG).until(() -> steps.size() >= beforeAbsence + STEPS / 2);
+        killed.kill();
+        killed.awaitExit(LONG);
+        closing(WorkerNode.start(cellar));
+        Launched resumed = search(ada);
+
+        assertThat(resumed.awaitExit(Launched.LONGEST)).as("%s", resumed.err()).isZero();
+        long checksum = LongStream.range(0, Search.TASKS)
+                .parallel()
+                .map(seed -> LongStream.iterate(seed, Search::next).skip(STEPS).findFirst().orElseThrow())
+                .sum();
+        assertThat(resumed.out()).containsExactly(String.valueOf(checksum));
+        assertThat(steps).anyMatch(step -> step.startsWith("liar")).doesNotContain("foreign checkpoint");
+        int needed = 2 * Search.TASKS * STEPS;
+        assertThat(Set.copyOf(honest(steps)).size()).isEqualTo(needed);
+        assertThat(honest(steps).size() - needed).as("repeated steps").isLessThanOrEqualTo(needed / 10);
     }
 }

@@ -198,17 +198,18 @@ class SchedulingIT {
 
     /** One worker could otherwise decide the quorum, by writing a checkpoint from which the others resume. */
     @Test
-    void quorum_checkpoint_isNotRestored() throws Exception {
+    void quorum_checkpoint_isRestoredOnlyByItsOwner() throws Exception {
         try (GridExecutor pool = job(JobOptions.builder().needs("gpu").quorum(2))) {
-            assertThat(pool.submit(new FindsCheckpoint()).get(2, MINUTES)).isFalse();
+            assertThat(pool.submit(new FindsCheckpoint()).get(2, MINUTES)).containsExactly(false, true);
         }
     }
 
-    private record FindsCheckpoint() implements GridCallable<Boolean> {
+    private record FindsCheckpoint() implements GridCallable<List<Boolean>> {
         @Override
-        public Boolean call() {
+        public List<Boolean> call() {
+            boolean hasForeign = JobSpace.current().restore().isPresent();
             JobSpace.current().checkpoint("false state");
-            return JobSpace.current().restore().isPresent();
+            return List.of(hasForeign, JobSpace.current().restore().isPresent());
         }
     }
 

@@ -63,7 +63,7 @@ public final class AttemptGuard implements TaskGuard {
             hasCheckpointedChanges = exists(mark(ChangeMarks.CHECKPOINTED));
             if (exists(mark(ChangeMarks.TOP_LEVEL))) {
                 throw failAsRerun();
-            } else if (!exists(TaskCheckpoint.template(space.jobId(), space.taskNumber()))) {
+            } else if (!exists(space.checkpointTemplate())) {
                 onCheckpointUnusable();
             }
         }
@@ -139,7 +139,7 @@ public final class AttemptGuard implements TaskGuard {
 
     /** Replaces the checkpoint. The task's marks go with it, unless it omits a running subtask. */
     synchronized void save(TaskCheckpoint checkpoint) {
-        Entry old = TaskCheckpoint.template(space.jobId(), space.taskNumber());
+        Entry old = space.checkpointTemplate();
         if (isChecked && lineage.subtasks().isEmpty() && unfinished.isEmpty()) {
             Entry marks = ChangeMarks.ofTree(space.jobId(), space.taskNumber());
             if (isMarked || exists(mark(ChangeMarks.TOP_LEVEL))) {

@@ -122,7 +122,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
 
     @Override
     public void checkpoint(Serializable state) {
-        TaskCheckpoint now = TaskCheckpoint.template(job, task);
+        TaskCheckpoint now = checkpointTemplate();
         now.state = seal(CheckpointAndSubtaskSerializer.bytes(state), state, TaskDataKey.CHECKPOINT, task);
         if (keepsCheckpoints()) {
             MemoryOrder.release();
@@ -130,10 +130,14 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         }
     }
 
-    /** One element of a batch would mislead the next with its checkpoint, and so could a worker under a quorum. */
+    /** One element of a batch would mislead the next with its checkpoint, and so could a shared one under a quorum. */
     private boolean keepsCheckpoints() {
         TaskRequestChannel port = link().requester().port();
-        return !port.lineage().isBatch() && !port.hasQuorum();
+        return !port.lineage().isBatch() && !(port.hasQuorum() && port.lineage().checkpointOwner().isEmpty());
+    }
+
+    TaskCheckpoint checkpointTemplate() {
+        return TaskCheckpoint.template(job, task, link().requester().port().lineage().checkpointOwner());
     }
 
     /** Replaces Gridspace's own entries atomically, so that readers see exactly one of the two versions. */
@@ -234,7 +238,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         if (!keepsCheckpoints()) {
             return Optional.empty();
         }
-        return readIfExists(TaskCheckpoint.template(job, task), Duration.ofMillis(OWN_TIMEOUT_MILLIS))
+        return readIfExists(checkpointTemplate(), Duration.ofMillis(OWN_TIMEOUT_MILLIS))
                 .map(found -> (T) restored(found.state == null ? new byte[0] : found.state));
     }
 
