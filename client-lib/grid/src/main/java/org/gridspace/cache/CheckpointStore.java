@@ -1,6 +1,5 @@
 package org.gridspace.cache;
 
-import java.util.function.Consumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.OwnFolders;
@@ -107,7 +107,8 @@ public final class CheckpointStore {
                 }
             });
             files.remove(file);
-            files.removeIf(older -> older.toString().endsWith(ending) && older.toFile().delete());
+            files.removeIf(
+                    older -> older.toString().endsWith(ending) && older.toFile().delete());
             files.add(file);
         }
 

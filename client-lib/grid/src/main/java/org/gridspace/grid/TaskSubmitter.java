@@ -1,7 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.task.TaskCheckpoint;
-import org.gridspace.grid.connection.CheckpointCopies;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
@@ -14,6 +12,7 @@ import org.gridspace.cache.SavedFailure;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.ResidentCode;
 import org.gridspace.grid.cache.JobCache;
+import org.gridspace.grid.connection.CheckpointCopies;
 import org.gridspace.grid.connection.CurrentConnection;
 import org.gridspace.grid.connection.SpaceStateUse;
 import org.gridspace.grid.dispatch.DispatchedTask;
@@ -33,6 +32,7 @@ import org.gridspace.grid.submit.JobEntryWriter;
 import org.gridspace.grid.upload.CapturedValueStore;
 import org.gridspace.grid.upload.Uploads;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedObjectUsageFlag;
@@ -236,7 +236,8 @@ final class TaskSubmitter {
             connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
             BatchAttempt batch = future.attempt();
             boolean isIdempotent = context.options().scheduling().isIdempotent() || future.handlerAttempt() != null;
-            entry.task = new TaskLineage(isIdempotent, batch != null && batch.count() > 1, TaskCheckpoint.SHARED, List.of())
+            entry.task = new TaskLineage(
+                            isIdempotent, batch != null && batch.count() > 1, TaskCheckpoint.SHARED, List.of())
                     .prependTo(packed.bytes());
             var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
             if (route == null) {

@@ -1,9 +1,9 @@
 package org.gridspace.client;
 
 import java.lang.System.Logger.Level;
-import java.util.function.Predicate;
-import java.util.function.Consumer;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.PackedTemplate;
@@ -31,7 +31,8 @@ public final class Renewals {
 
     /** Like {@link #renewAll}, but removes the entries that are no longer needed. One that cannot be unpacked expires. */
     @SuppressWarnings("checkstyle:IllegalCatch") // unpacking declares Exception
-    public static <E extends Entry> void renewOrRemove(SpaceClient client, E template, long leaseMillis, Predicate<E> isNeeded) {
+    public static <E extends Entry> void renewOrRemove(
+            SpaceClient client, E template, long leaseMillis, Predicate<E> isNeeded) {
         forEach(client, template, item -> {
             try {
                 if (isNeeded.test(client.<E>unpack(item.entry()))) {

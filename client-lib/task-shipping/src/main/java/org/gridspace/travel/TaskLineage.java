@@ -1,10 +1,10 @@
 package org.gridspace.travel;
 
-import org.gridspace.task.TaskCheckpoint;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.gridspace.task.TaskCheckpoint;
 
 /**
  * Tells an attempt whose {@linkplain ChangeMarks marks} it checks and writes, and which checkpoint it uses. It precedes the serialized task, unless it is

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.function.LongSupplier;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -129,7 +129,8 @@ class LastingCheckpointsIT {
     @Test
     void checkpoint_outlastsFiveLeases_andEndsWithItsTask() throws Exception {
         Duration lease = Duration.ofSeconds(2);
-        try (GridExecutor pool = grid.executor("waits", JobOptions.builder().lease(lease).build())) {
+        try (GridExecutor pool =
+                grid.executor("waits", JobOptions.builder().lease(lease).build())) {
             GridFuture<String> task = pool.submit(Tasks.restoringAfterASignal());
             TaskCheckpoint checkpoint = TaskCheckpoint.template(pool.jobId(), 0);
             assertThat(grid.space().read(checkpoint, null, LONG.toMillis())).isNotNull();
@@ -160,7 +161,8 @@ class LastingCheckpointsIT {
 
     @Test
     void nextRun_continuesAnElement() throws Exception {
-        CacheRuns.Program<List<Long>> mapping = pool -> pool.map(List.of(7L), Tasks.resumingEach()).toList();
+        CacheRuns.Program<List<Long>> mapping =
+                pool -> pool.map(List.of(7L), Tasks.resumingEach()).toList();
         runs.run(grid, pool -> {
             var interrupted = new FutureTask<>(() -> mapping.run(pool));
             Thread.ofPlatform().start(interrupted);
@@ -193,7 +195,9 @@ class LastingCheckpointsIT {
     void checkpoint_ofATaskThatFails_isDeleted() throws Exception {
         interrupt(List.of(Tasks.resuming(-1)));
 
-        runs.run(grid, pool -> assertThatThrownBy(pool.submit(Tasks.resuming(-1))::get).hasMessageContaining("negative"));
+        runs.run(
+                grid,
+                pool -> assertThatThrownBy(pool.submit(Tasks.resuming(-1))::get).hasMessageContaining("negative"));
 
         assertThat(stored()).isEmpty();
     }

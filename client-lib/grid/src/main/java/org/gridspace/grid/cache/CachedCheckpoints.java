@@ -70,7 +70,8 @@ public final class CachedCheckpoints {
         boolean needsTrust = job.trusted().needsProof() || job.trusted().areInProcess();
         return files
                 .read(failure -> report.once(
-                        "checkpoint", "Ignoring a checkpoint in the cache, because it cannot be read: " + failure.getMessage()))
+                        "checkpoint",
+                        "Ignoring a checkpoint in the cache, because it cannot be read: " + failure.getMessage()))
                 .stream()
                 .filter(saved -> saved.isTrusted() || !needsTrust)
                 .map(this::entryOf)

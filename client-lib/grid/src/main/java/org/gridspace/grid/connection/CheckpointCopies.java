@@ -1,22 +1,22 @@
 package org.gridspace.grid.connection;
 
-import java.util.HashSet;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
@@ -25,7 +25,6 @@ import org.gridspace.code.digest.Digest;
 import org.gridspace.grid.dispatch.SpaceLink;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.SubmittedTask;
-import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +116,9 @@ public final class CheckpointCopies {
     private synchronized void forget(int task) {
         OfTask known = tasks.remove(task);
         if (known != null) {
-            bytes -= known.states.values().stream().mapToLong(state -> state.length).sum();
+            bytes -= known.states.values().stream()
+                    .mapToLong(state -> state.length)
+                    .sum();
         }
     }
 
@@ -237,22 +238,27 @@ public final class CheckpointCopies {
 
     private void writeMissing(SpaceClient client, List<TaskCheckpoint> entries)
             throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture.allOf(entries.stream().map(entry -> writeIfMissing(client, entry)).toArray(CompletableFuture[]::new))
+        CompletableFuture.allOf(entries.stream()
+                        .map(entry -> writeIfMissing(client, entry))
+                        .toArray(CompletableFuture[]::new))
                 .get(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 
     private CompletableFuture<?> writeIfMissing(SpaceClient client, TaskCheckpoint entry) {
-        return client.readIfExists(TaskCheckpoint.template(job.id(), requireNonNull(entry.task), requireNonNull(entry.owner)), 0)
+        return client.readIfExists(
+                        TaskCheckpoint.template(job.id(), requireNonNull(entry.task), requireNonNull(entry.owner)), 0)
                 .future()
                 .thenCompose(found -> found.isPresent()
                         ? CompletableFuture.completedFuture(null)
-                        : client.write(entry, JobLeaseRenewer.SHARED_LEASES * job.leaseMillis()).thenAccept(lease -> {}))
+                        : client.write(entry, JobLeaseRenewer.SHARED_LEASES * job.leaseMillis())
+                                .thenAccept(lease -> {}))
                 .exceptionally(failure -> {
                     if (SpaceLink.isOutage(failure)) {
                         throw new CompletionException(failure);
                     }
-                    job.print("Task " + entry.task + " starts again without its checkpoint, which the space has refused: "
-                            + failure.getMessage());
+                    job.print(
+                            "Task " + entry.task + " starts again without its checkpoint, which the space has refused: "
+                                    + failure.getMessage());
                     return null;
                 });
     }

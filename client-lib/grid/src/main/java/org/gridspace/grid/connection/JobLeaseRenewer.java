@@ -1,12 +1,8 @@
 package org.gridspace.grid.connection;
 
-import org.gridspace.grid.state.JobLifecycle;
-import org.gridspace.grid.state.JobContext;
-import org.gridspace.task.TaskCheckpoint;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,8 +14,11 @@ import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.client.Renewals;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.JobLifecycle;
 import org.gridspace.task.SharedEntry;
 import org.gridspace.task.TaskAttempt;
+import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.vocabulary.DualClockTime;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +129,11 @@ final class JobLeaseRenewer {
             sharedRenewed = now;
             Renewals.renewAll(client, shared, SHARED_LEASES * leaseMillis);
             Renewals.renewAll(client, attempts, SHARED_LEASES * leaseMillis);
-            Renewals.renewOrRemove(client, checkpoints, SHARED_LEASES * leaseMillis, each -> each.task != null && tasks.task(each.task) != null);
+            Renewals.renewOrRemove(
+                    client,
+                    checkpoints,
+                    SHARED_LEASES * leaseMillis,
+                    each -> each.task != null && tasks.task(each.task) != null);
         }
     }
 

@@ -1,6 +1,5 @@
 package org.gridspace.grid.dispatch;
 
-import org.gridspace.task.TaskCheckpoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,6 +20,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

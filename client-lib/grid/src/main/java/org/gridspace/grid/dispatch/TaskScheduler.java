@@ -1,6 +1,5 @@
 package org.gridspace.grid.dispatch;
 
-import org.gridspace.travel.TaskLineage;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -23,6 +22,7 @@ import org.gridspace.failure.TaskFailed;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskResultEntry;
+import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,7 +161,8 @@ final class TaskScheduler {
     private TaskAssignment send(TaskState task, CandidateWorker worker) {
         QueuedTaskEntry entry = task.dispatchedTask().newAttempt(worker.queue(), "");
         if (scheduling.needs().quorum() > 1) {
-            entry.task = TaskLineage.withCheckpointOwner(Objects.requireNonNull(entry.task), task.checkpointOwnerAt(worker));
+            entry.task =
+                    TaskLineage.withCheckpointOwner(Objects.requireNonNull(entry.task), task.checkpointOwnerAt(worker));
         }
         var assignment = new TaskAssignment(worker, clock.getAsLong(), entry, channel.open(entry));
         selector.recordAssignment(worker);
@@ -227,7 +228,10 @@ final class TaskScheduler {
 
         if (task.isOver() || !assignment.worker().isAvailable()) {
             whenRecalled(assignment.attempt().recallWhenReturned(), task, assignment, "is no longer available");
-        } else if (queued.isEmpty() && selector.hasIdle(task) && assignment.tryStartCheck(now) && !task.checkpointOwners().contains(task.checkpointOwnerAt(assignment.worker()))) {
+        } else if (queued.isEmpty()
+                && selector.hasIdle(task)
+                && assignment.tryStartCheck(now)
+                && !task.checkpointOwners().contains(task.checkpointOwnerAt(assignment.worker()))) {
             whenRecalled(
                     assignment.attempt().recall(),
                     task,

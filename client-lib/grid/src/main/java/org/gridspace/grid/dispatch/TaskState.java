@@ -1,14 +1,14 @@
 package org.gridspace.grid.dispatch;
 
-import org.gridspace.task.TaskCheckpoint;
-import org.gridspace.job.Owner;
-import java.util.Set;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.gridspace.job.Owner;
 import org.gridspace.job.Scheduling;
+import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +115,9 @@ final class TaskState {
 
     /** Returns the {@linkplain TaskCheckpoint#owner owner of the checkpoint} that a worker uses. */
     String checkpointOwnerAt(CandidateWorker worker) {
-        return scheduling.needs().quorum() == 1 ? TaskCheckpoint.SHARED : worker.reputation().owner().key();
+        return scheduling.needs().quorum() == 1
+                ? TaskCheckpoint.SHARED
+                : worker.reputation().owner().key();
     }
 
     /** Returns the keys of the owners that have a checkpoint of their own. */
@@ -256,7 +258,8 @@ final class TaskState {
 
     /** Returns how long to wait for a further owner. The more work a failure would waste, the longer that is. */
     private long patienceMillis(long leastMillis) {
-        List<String> voters = ballots().map(ballot -> checkpointOwnerAt(ballot.from)).toList();
+        List<String> voters =
+                ballots().map(ballot -> checkpointOwnerAt(ballot.from)).toList();
         return Math.max(workedMillis, voters.containsAll(checkpointOwners()) ? leastMillis : ABSENCE_MILLIS);
     }
 

@@ -166,7 +166,9 @@ final class WorkerSelector {
         boolean hasOther = available.best(allowed, elsewhere) != null;
         Predicate<CandidateWorker> suitable = hasOther ? elsewhere : task::isEligible;
         Set<String> begun = task.checkpointOwners();
-        CandidateWorker resuming = begun.isEmpty() ? null : free.best(allowed.and(each -> begun.contains(each.owner().key())), suitable);
+        CandidateWorker resuming = begun.isEmpty()
+                ? null
+                : free.best(allowed.and(each -> begun.contains(each.owner().key())), suitable);
         if (resuming != null) {
             return new Choice(resuming, "whose owner has a checkpoint");
         }

@@ -1,8 +1,5 @@
 package org.gridspace.grid.outcome;
 
-import org.gridspace.grid.connection.CheckpointCopies;
-import org.gridspace.grid.cache.CachedCheckpoints;
-import org.gridspace.failure.TaskFailed;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -12,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.code.PackedTask;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridException;
+import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.cache.CachedCheckpoints;
 import org.gridspace.grid.cache.JobCache;
+import org.gridspace.grid.connection.CheckpointCopies;
 import org.gridspace.grid.dispatch.ResultVote;
 import org.gridspace.grid.state.CacheMiss;
 import org.gridspace.grid.state.ResultCopy;

@@ -1,7 +1,7 @@
 package org.gridspace.grid.state;
 
-import org.gridspace.code.digest.Digest;
 import org.gridspace.cache.ResultKeys;
+import org.gridspace.code.digest.Digest;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a task that was not found in the cache, with which its result is stored. */

@@ -1,6 +1,5 @@
 package org.gridspace.grid.submit;
 
-import org.gridspace.task.TaskCheckpoint;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

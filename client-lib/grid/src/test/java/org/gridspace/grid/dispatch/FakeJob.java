@@ -1,8 +1,8 @@
 package org.gridspace.grid.dispatch;
 
-import java.util.HashSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

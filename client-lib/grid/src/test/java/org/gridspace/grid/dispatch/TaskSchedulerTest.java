@@ -1,157 +1,20 @@
 package org.gridspace.grid.dispatch;
 
-import org.gridspace.travel.TaskLineage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
-import java.util.Set;
-import java.util.UUID;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.gridspace.grid.dispatch.FakeJob.Sent;
 import org.gridspace.grid.dispatch.FakeJob.Task;
-import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OwnerRecord;
-import org.gridspace.job.Scheduling;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.VoteHistory;
-import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.job.WorkerOfferEntry;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests quorums, retries, deadlines and speculative execution for assigned tasks, with a fake clock. */
-class TaskSchedulerTest {
-    private final FakeJob job = new FakeJob();
-    private final Queue<Runnable> steps = new ArrayDeque<>();
-    private TaskSupervisor supervisor;
-    private TaskScheduler scheduler;
-    private VoteHistoryFile votes;
-    private BiPredicate<Object, Object> same = Object::equals;
-
-    @BeforeEach
-    void chooseFile(@TempDir Path folder) {
-        votes = new VoteHistoryFile(folder.resolve("votes.txt"));
-    }
-
-    /** Does what {@link AssignmentDispatch} does, without its thread. */
-    private final class StepwiseDispatch implements TaskDispatch {
-        @Override
-        public DispatchedTask find(int number) {
-            return scheduler.find(number);
-        }
-
-        @Override
-        public void submit(TaskRunRequest order) {
-            steps.add(() -> scheduler.add(order));
-        }
-
-        @Override
-        public void withdraw(DispatchedTask task, boolean stops) {
-            steps.add(() -> scheduler.end(task.number(), stops));
-        }
-
-        @Override
-        public Set<Integer> withdrawUnstarted(IntPredicate isChosen) {
-            return scheduler.cancelUnassigned(isChosen);
-        }
-
-        @Override
-        public Runnable onResult(TaskResultEntry result) {
-            return () -> scheduler.onResult(result);
-        }
-
-        @Override
-        public String whereIs(DispatchedTask task) {
-            return scheduler.whereIs(task.number());
-        }
-    }
-
-    /** Starts a job on workers with one slot each. */
-    private void start(int quorum, int retries, Duration deadline, boolean secondCopies, String... workers) {
-        var needs = new JobNeeds(Set.of(), 0, 1, quorum);
-        var terms = new Scheduling(0, needs, same, false, retries, deadline, secondCopies, true, false);
-        var recorder = new VoteRecorder(votes, new UUID(0, job.sent.size()), "job", () -> job.nowMillis);
-        Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> {
-            scheduler = new TaskScheduler(
-                    job, terms, job, recorder, listener, steps::add, Runnable::run, () -> job.nowMillis);
-            return new StepwiseDispatch();
-        };
-        supervisor = new TaskSupervisor("job", terms, job, factory, Runnable::run, () -> job.nowMillis);
-        job.workers.addAll(List.of(workers));
-        scheduler
-                .selector()
-                .updateOffers(Stream.of(workers).map(TaskSchedulerTest::offer).toList());
-    }
-
-    private static WorkerOfferEntry offer(String worker) {
-        var offer = new WorkerOfferEntry();
-        offer.worker = worker;
-        offer.queue = worker;
-        offer.whose = worker.charAt(0) + " " + worker.charAt(0);
-        offer.java = 17;
-        offer.slots = 1;
-        offer.places = 1;
-        return offer;
-    }
-
-    /** Runs the pending steps. The fake workers start at once, so no assignment can be taken back. */
-    private void settle() {
-        while (!steps.isEmpty()) {
-            steps.remove().run();
-        }
-        scheduler.grant();
-        job.sent.forEach(attempt -> attempt.isLeased = true);
-    }
-
-    private Task submit(int number) {
-        var task = new Task(number, supervisor);
-        settle();
-        return task;
-    }
-
-    /** Returns the task's latest attempt at the worker, or its first attempt if the worker has none. */
-    private Sent attempt(int number, String worker) {
-        return job.sent.stream()
-                .filter(each -> each.entry.number == number)
-                .reduce((one, later) -> later.entry.queue.equals(worker) ? later : one)
-                .orElseThrow();
-    }
-
-    /** Delivers a value, or an exception for null, and returns whether the result was wanted. */
-    private boolean answer(int number, String worker, String value) {
-        return deliver(attempt(number, worker).result(worker, value));
-    }
-
-    private boolean deliver(TaskResultEntry result) {
-        supervisor.dispatch().onResult(result).run();
-        settle();
-        return !job.discarded.contains(result);
-    }
-
-    private void advance(long millis) {
-        job.nowMillis += millis;
-        supervisor.tick();
-        scheduler.reconsider();
-        settle();
-    }
-
-    private List<Integer> stopped() {
-        return job.sent.stream()
-                .filter(each -> each.isStopped)
-                .map(each -> each.entry.number)
-                .toList();
-    }
-
+class TaskSchedulerTest extends SchedulerScenario {
     @Test
     void quorum_neverAsksOneOwnerTwice_andWaitsForBothAnswers() {
         start(2, 0, null, false, "a1", "a2", "b1");
@@ -521,100 +384,5 @@ class TaskSchedulerTest {
         advance(5_000);
 
         assertThat(job.attempts()).containsExactly("0 a1", "0 b1");
-    }
-
-    private void timeUp(int number, String worker, int times) {
-        for (int i = 0; i < times; i++) {
-            deliver(attempt(number, worker).timeUp(worker));
-        }
-    }
-
-    @Test
-    void timeLimit_ofAnOwnerThatNeverFinishes_usesNoRetry_andPassesTheTaskOn() {
-        start(1, 0, null, false, "a1");
-        Task task = submit(0);
-        timeUp(0, "a1", TaskSupervisor.MAX_CONTINUATIONS - 1);
-        scheduler.selector().updateOffers(List.of(offer("b1")));
-
-        timeUp(0, "a1", 1);
-
-        assertThat(job.attempts()).hasSize(TaskSupervisor.MAX_CONTINUATIONS + 1).endsWith("0 a1", "0 b1");
-        answer(0, "b1", "25");
-        assertThat(task.state()).isEqualTo("25");
-    }
-
-    @Test
-    void quorum_timeLimit_continuesOnTheSameWorker_withItsOwnersCheckpoint() {
-        start(2, 0, null, false, "a1", "b1");
-        Task task = submit(0);
-        submit(1);
-        job.nowMillis += 1_000; // short tasks would be assigned ahead
-
-        timeUp(0, "a1", 2);
-        answer(0, "b1", "25");
-
-        assertThat(job.attempts()).containsExactly("0 a1", "0 b1", "0 a1", "0 a1", "1 b1");
-        assertThat(job.sent)
-                .map(each -> TaskLineage.of(each.entry.task).checkpointOwner())
-                .containsExactly("a", "b", "a", "a", "b");
-        answer(0, "a1", "25");
-        assertThat(task.state()).isEqualTo("25");
-    }
-
-    @Test
-    void quorum_ownerThatOnlySavesCheckpoints_cannotKeepTheTaskOpen() {
-        start(2, 0, null, false, "a1", "b1", "c1");
-        Task task = submit(0);
-        timeUp(0, "a1", TaskSupervisor.MAX_CONTINUATIONS - 1);
-        assertThat(job.attempts()).doesNotContain("0 c1");
-
-        timeUp(0, "a1", 1);
-        answer(0, "b1", "25");
-        answer(0, "c1", "25");
-
-        assertThat(task.state()).isEqualTo("25");
-        assertThat(attempt(0, "a1").isStopped).isTrue();
-    }
-
-    @Test
-    void quorum_ownersWithACheckpoint_goFirst_andKeepTheTaskWhileTheyAreBusy() {
-        start(2, 0, null, false, "a1", "b1", "c1");
-        job.checkpointOwners.addAll(List.of("b", "c"));
-        submit(0);
-        job.sent.forEach(attempt -> attempt.isLeased = false);
-
-        advance(1_000);
-
-        assertThat(job.attempts()).containsExactly("0 b1", "0 c1");
-    }
-
-    @Test
-    void quorum_undecided_waitsADayForAnOwnerWithACheckpoint() {
-        start(2, 0, null, false, "a1", "b1");
-        job.checkpointOwners.add("c");
-        Task task = submit(0);
-        answer(0, "a1", "25");
-        answer(0, "b1", "26");
-        advance(0);
-
-        advance(TaskState.ABSENCE_MILLIS);
-        assertThat(task.state()).isEqualTo("running");
-        advance(1);
-        assertThat(task.state()).contains("did not reach a quorum");
-    }
-
-    @Test
-    void quorum_undecided_waitsAsLongAsTheTaskHasRun() {
-        start(2, 0, null, false, "a1", "b1");
-        Task task = submit(0);
-        advance(600_000);
-        answer(0, "a1", "25");
-        answer(0, "b1", "26");
-        advance(0);
-
-        advance(1_200_000);
-        assertThat(task.state()).isEqualTo("running");
-        advance(1);
-        assertThat(task.state()).contains("did not reach a quorum");
     }
 }

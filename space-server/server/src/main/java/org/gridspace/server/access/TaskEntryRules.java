@@ -1,6 +1,5 @@
 package org.gridspace.server.access;
 
-import org.gridspace.task.TaskCheckpoint;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import org.gridspace.job.TaskQueues;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;

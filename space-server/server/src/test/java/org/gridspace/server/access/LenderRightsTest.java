@@ -1,6 +1,5 @@
 package org.gridspace.server.access;
 
-import org.gridspace.task.TaskCheckpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.gridspace.server.access.RawSession.LONG;
@@ -41,6 +40,7 @@ import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
 import org.gridspace.task.JobBound;
 import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EncodedTemplate;

@@ -1,22 +1,12 @@
 package org.gridspace.cli.system.trust;
 
-import org.gridspace.task.TaskProgress;
-import org.gridspace.client.Survey;
-import org.gridspace.client.SpaceClient;
-import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.Query;
-import org.gridspace.cli.system.Launched;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import java.util.stream.LongStream;
-import java.util.stream.IntStream;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.SplittableRandom;
-import java.io.Serializable;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -27,7 +17,16 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.gridspace.cli.system.Launched;
+import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.Survey;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.ConnectOptions;
@@ -44,6 +43,7 @@ import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFunction;
 import org.gridspace.task.JobSpace;
+import org.gridspace.task.TaskProgress;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.tracker.authority.CertificateAuthority;
@@ -155,7 +155,8 @@ class LongTasksIT {
             try (Grid grid = Grid.connect(args[0]);
                     GridExecutor pool = grid.executor("search", options)) {
                 List<GridFuture<Long>> parts = IntStream.range(0, TASKS)
-                        .mapToObj(seed -> pool.submit(new Part(seed, Integer.parseInt(args[1]), Long.parseLong(args[2]))))
+                        .mapToObj(
+                                seed -> pool.submit(new Part(seed, Integer.parseInt(args[1]), Long.parseLong(args[2]))))
                         .toList();
                 System.out.println(parts.stream().mapToLong(GridFuture::join).sum());
             }
@@ -278,7 +279,8 @@ class LongTasksIT {
         List<String> notes = new CopyOnWriteArrayList<>();
         SpaceClient client = ((RemoteSpace) connect("observer", Role.ADMIN).space()).client();
         new Survey(client)
-                .<TaskProgress>watchEntries(List.of(Query.like(new TaskProgress())), each -> notes.add(each.note), () -> {})
+                .<TaskProgress>watchEntries(
+                        List.of(Query.like(new TaskProgress())), each -> notes.add(each.note), () -> {})
                 .get();
         return notes;
     }
@@ -309,7 +311,10 @@ class LongTasksIT {
         assertThat(resumed.awaitExit(Launched.LONGEST)).as("%s", resumed.err()).isZero();
         long checksum = LongStream.range(0, Search.TASKS)
                 .parallel()
-                .map(seed -> LongStream.iterate(seed, Search::next).skip(STEPS).findFirst().orElseThrow())
+                .map(seed -> LongStream.iterate(seed, Search::next)
+                        .skip(STEPS)
+                        .findFirst()
+                        .orElseThrow())
                 .sum();
         assertThat(resumed.out()).containsExactly(String.valueOf(checksum));
         assertThat(steps).anyMatch(step -> step.startsWith("liar")).doesNotContain("foreign checkpoint");

@@ -1,6 +1,5 @@
 package org.gridspace.sandbox.runtime.grid;
 
-import org.gridspace.travel.TaskDataKey;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.task.heap.TaskHeaps;
 import org.gridspace.travel.Subtasks;
+import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.ChunkRequest;
@@ -133,11 +133,13 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     /** One element of a batch would mislead the next with its checkpoint, and so could a shared one under a quorum. */
     private boolean keepsCheckpoints() {
         TaskRequestChannel port = link().requester().port();
-        return !port.lineage().isBatch() && !(port.hasQuorum() && port.lineage().checkpointOwner().isEmpty());
+        return !port.lineage().isBatch()
+                && !(port.hasQuorum() && port.lineage().checkpointOwner().isEmpty());
     }
 
     TaskCheckpoint checkpointTemplate() {
-        return TaskCheckpoint.template(job, task, link().requester().port().lineage().checkpointOwner());
+        return TaskCheckpoint.template(
+                job, task, link().requester().port().lineage().checkpointOwner());
     }
 
     /** Replaces Gridspace's own entries atomically, so that readers see exactly one of the two versions. */

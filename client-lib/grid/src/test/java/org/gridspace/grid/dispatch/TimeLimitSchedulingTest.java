@@ -1,0 +1,106 @@
+package org.gridspace.grid.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gridspace.grid.dispatch.FakeJob.Task;
+import org.gridspace.travel.TaskLineage;
+import org.junit.jupiter.api.Test;
+
+/** Tests how assigned tasks continue from their checkpoints, and how long an undecided quorum waits. */
+class TimeLimitSchedulingTest extends SchedulerScenario {
+    private void timeUp(int number, String worker, int times) {
+        for (int i = 0; i < times; i++) {
+            deliver(attempt(number, worker).timeUp(worker));
+        }
+    }
+
+    @Test
+    void timeLimit_ofAnOwnerThatNeverFinishes_usesNoRetry_andPassesTheTaskOn() {
+        start(1, 0, null, false, "a1");
+        Task task = submit(0);
+        timeUp(0, "a1", TaskSupervisor.MAX_CONTINUATIONS - 1);
+        scheduler.selector().updateOffers(List.of(offer("b1")));
+
+        timeUp(0, "a1", 1);
+
+        assertThat(job.attempts()).hasSize(TaskSupervisor.MAX_CONTINUATIONS + 1).endsWith("0 a1", "0 b1");
+        answer(0, "b1", "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    @Test
+    void quorum_timeLimit_continuesOnTheSameWorker_withItsOwnersCheckpoint() {
+        start(2, 0, null, false, "a1", "b1");
+        Task task = submit(0);
+        submit(1);
+        job.nowMillis += 1_000; // short tasks would be assigned ahead
+
+        timeUp(0, "a1", 2);
+        answer(0, "b1", "25");
+
+        assertThat(job.attempts()).containsExactly("0 a1", "0 b1", "0 a1", "0 a1", "1 b1");
+        assertThat(job.sent)
+                .map(each -> TaskLineage.of(each.entry.task).checkpointOwner())
+                .containsExactly("a", "b", "a", "a", "b");
+        answer(0, "a1", "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    @Test
+    void quorum_ownerThatOnlySavesCheckpoints_cannotKeepTheTaskOpen() {
+        start(2, 0, null, false, "a1", "b1", "c1");
+        Task task = submit(0);
+        timeUp(0, "a1", TaskSupervisor.MAX_CONTINUATIONS - 1);
+        assertThat(job.attempts()).doesNotContain("0 c1");
+
+        timeUp(0, "a1", 1);
+        answer(0, "b1", "25");
+        answer(0, "c1", "25");
+
+        assertThat(task.state()).isEqualTo("25");
+        assertThat(attempt(0, "a1").isStopped).isTrue();
+    }
+
+    @Test
+    void quorum_ownersWithACheckpoint_goFirst_andKeepTheTaskWhileTheyAreBusy() {
+        start(2, 0, null, false, "a1", "b1", "c1");
+        job.checkpointOwners.addAll(List.of("b", "c"));
+        submit(0);
+        job.sent.forEach(attempt -> attempt.isLeased = false);
+
+        advance(1_000);
+
+        assertThat(job.attempts()).containsExactly("0 b1", "0 c1");
+    }
+
+    @Test
+    void quorum_undecided_waitsADayForAnOwnerWithACheckpoint() {
+        start(2, 0, null, false, "a1", "b1");
+        job.checkpointOwners.add("c");
+        Task task = submit(0);
+        answer(0, "a1", "25");
+        answer(0, "b1", "26");
+        advance(0);
+
+        advance(TaskState.ABSENCE_MILLIS);
+        assertThat(task.state()).isEqualTo("running");
+        advance(1);
+        assertThat(task.state()).contains("did not reach a quorum");
+    }
+
+    @Test
+    void quorum_undecided_waitsAsLongAsTheTaskHasRun() {
+        start(2, 0, null, false, "a1", "b1");
+        Task task = submit(0);
+        advance(600_000);
+        answer(0, "a1", "25");
+        answer(0, "b1", "26");
+        advance(0);
+
+        advance(1_200_000);
+        assertThat(task.state()).isEqualTo("running");
+        advance(1);
+        assertThat(task.state()).contains("did not reach a quorum");
+    }
+}
