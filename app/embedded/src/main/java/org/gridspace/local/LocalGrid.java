@@ -4,6 +4,7 @@ import java.util.List;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalGridProvider;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.grid.TestLender;
 import org.gridspace.grid.Workers;
 import org.gridspace.local.inprocess.InProcessGrid;
 import org.gridspace.local.inprocess.TestGrid;
@@ -39,5 +40,15 @@ public final class LocalGrid implements LocalGridProvider {
     public Grid startForTest(@Nullable Long faultSeed) {
         DefaultLogLevel.applyUnlessConfigured();
         return TestGrid.start(faultSeed);
+    }
+
+    @Override
+    public TestLender addLender(Grid grid, String owner) {
+        return switch (grid) {
+            case InProcessGrid inProcess -> inProcess.addLender(owner);
+            case TestGrid test -> test.addLender(owner);
+            default ->
+                throw new IllegalArgumentException("a TestLender needs the grid of Grid.inProcess() or of a @GridTest");
+        };
     }
 }

@@ -76,6 +76,7 @@ final class ConnectedGrid implements HostedGrid {
     private final ForkJoinPool callbacks = callbacks();
     private final GridContext session;
     private final Set<SpaceExecutor> open = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasTestLenders;
     private volatile @Nullable GridException broken;
     private volatile @Nullable RevocationWatcher revocations;
     private volatile boolean closed;
@@ -323,7 +324,7 @@ final class ConnectedGrid implements HostedGrid {
     @Override
     public GridExecutor executor(String job, JobOptions options) {
         space.refresh();
-        var master = new JobMaster(session, job, options);
+        var master = new JobMaster(session, job, options, hasTestLenders);
         var executor = new SpaceExecutor(master, job, session.callbacks(), open::remove);
         open.add(executor);
         GridException why = broken;
@@ -334,6 +335,15 @@ final class ConnectedGrid implements HostedGrid {
             executor.shutdown();
         }
         return executor;
+    }
+
+    @Override
+    public void honorQuorums() {
+        if (open.stream().anyMatch(executor -> !executor.isShutdown())) {
+            throw new IllegalStateException(
+                    "an open executor would ignore its quorum; add the first lender before creating executors");
+        }
+        hasTestLenders = true;
     }
 
     @Override

@@ -70,6 +70,13 @@ public interface HostedGrid extends Grid {
     }
 
     /**
+     * Makes the jobs of an in-process grid honor their quorum, because the grid has workers of several owners.
+     *
+     * @throws IllegalStateException if an executor is open, which would ignore its quorum
+     */
+    void honorQuorums();
+
+    /**
      * Stops all further requests to the space. Called after the grid has been closed, when its space is about to stop.
      */
     void forgetSpace();

@@ -45,6 +45,12 @@ public interface LocalGridProvider {
                 + " upgrade it to the version of gridspace-client");
     }
 
+    /** Implements {@link TestLender#join}. */
+    default TestLender addLender(Grid grid, String owner) {
+        throw new GridUnavailable("this version of gridspace-local does not support TestLender;"
+                + " upgrade it to the version of gridspace-client");
+    }
+
     /**
      * Returns the provider on the class path.
      *

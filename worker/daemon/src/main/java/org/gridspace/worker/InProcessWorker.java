@@ -93,7 +93,16 @@ public final class InProcessWorker implements AutoCloseable {
         attributes.put("missing", "tasks run on threads of the program, without a sandbox");
         attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
         return new MemberInfo(
-                MemberInfo.WORKER, name, new UUID(0, pid), HostPort.text(GridNetwork.LOOPBACK, pid), attributes);
+                MemberInfo.WORKER,
+                name,
+                new UUID((long) name.hashCode() << 32, pid),
+                HostPort.text(GridNetwork.LOOPBACK, pid),
+                attributes);
+    }
+
+    /** Makes the worker return its tasks and take no more, or lets it take tasks again. */
+    public void suspend(boolean is) {
+        core.suspend(is);
     }
 
     /** Returns a description like the one that other workers register with a tracker. */

@@ -230,7 +230,7 @@ class OutboundBytesTest {
                             UUID.randomUUID(), client, timer, null, null, new ResultFolder(null), new AtomicBoolean()),
                     new UploadedClassPathCache(new ClassPathHashCache(folder.resolve("cache"))),
                     new PrivateFolders(List.of(home.resolve("gridspace")), home, home));
-            publisher = new ClassPathPublisher(uploader, JobMaster.settingsOf(options, false), false, key);
+            publisher = new ClassPathPublisher(uploader, JobMaster.settingsOf(options, false, false), false, key);
         }
 
         PackedTask pack() throws ReflectiveOperationException {

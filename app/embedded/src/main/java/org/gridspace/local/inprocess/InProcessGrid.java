@@ -1,17 +1,21 @@
 package org.gridspace.local.inprocess;
 
 import java.io.IOException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.HostedGrid;
+import org.gridspace.grid.TestLender;
 import org.gridspace.grid.launch.ConsoleProvider;
+import org.gridspace.job.Owner;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.console.LocalConsole;
 import org.gridspace.server.embedded.EmbeddedSpace;
-import org.gridspace.worker.InProcessWorker;
 import org.jspecify.annotations.Nullable;
 
 /** The grid that {@link Grid#inProcess} returns, which runs its tasks on threads of this process. Thread-safe. */
@@ -23,9 +27,10 @@ public final class InProcessGrid extends ForwardingGrid {
     private final EmbeddedSpace space;
     private final HostedGrid grid;
     private final InProcessTaskPool threads;
-    private final InProcessWorker worker;
+    private final ThreadWorker worker;
+    private final Map<String, ThreadWorker> lenders = new LinkedHashMap<>(); // guarded by this, as is isClosed
     private final LocalConsole console;
-    private volatile boolean isClosed;
+    private boolean isClosed;
 
     private InProcessGrid(
             EmbeddedSpace space, HostedGrid grid, InProcessTaskPool threads, LocalConsole console, int slots) {
@@ -35,7 +40,7 @@ public final class InProcessGrid extends ForwardingGrid {
         this.threads = threads;
         this.console = console;
 
-        this.worker = InProcessWorker.start(NAME, space.space(), slots, threads::runnerFor, threads::dropResidents);
+        this.worker = new ThreadWorker(NAME, space.space(), slots, threads);
     }
 
     /** Starts an in-process grid. */
@@ -84,8 +89,32 @@ public final class InProcessGrid extends ForwardingGrid {
         return threads.awaitEnd(millis);
     }
 
-    private List<MemberInfo> workers() {
-        return isClosed ? List.of() : List.of(worker.info());
+    /** Implements {@link TestLender#join}. */
+    public synchronized TestLender addLender(String name) {
+        String owner = new Owner(name, name).key();
+        if (isClosed) {
+            throw new IllegalStateException("cannot add the lender " + owner + ", because the grid is closed");
+        } else if (lenders.containsKey(owner)) {
+            throw new IllegalArgumentException(
+                    "the grid already has a lender named " + owner + "; choose another name");
+        } else if (lenders.isEmpty()) {
+            grid.honorQuorums();
+            worker.vanish();
+        }
+        var lender = new ThreadWorker(owner, space.space(), 1, threads);
+        lenders.put(owner, lender);
+        return lender;
+    }
+
+    private synchronized List<MemberInfo> workers() {
+        Collection<ThreadWorker> working = lenders.isEmpty() ? List.of(worker) : lenders.values();
+        return isClosed ? List.of() : working.stream().map(ThreadWorker::info).toList();
+    }
+
+    private synchronized void closeWorkers() {
+        isClosed = true;
+        worker.close();
+        lenders.values().forEach(ThreadWorker::close);
     }
 
     @Override
@@ -93,8 +122,7 @@ public final class InProcessGrid extends ForwardingGrid {
         try {
             grid.close();
         } finally {
-            worker.close();
-            isClosed = true;
+            closeWorkers();
             threads.close();
             grid.forgetSpace();
             console.closeWith(this::stopSpace);

@@ -28,6 +28,7 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     private final ClassLoader program;
     private final PerProcessValueCache processValues;
     private final @Nullable ProgramScope scope;
+    private final boolean hasQuorum;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
     private final TaskLineage lineage;
@@ -52,7 +53,9 @@ final class InProcessTaskChannel implements TaskRequestChannel {
             Consumer<Message> queue,
             ClassLoader program,
             PerProcessValueCache processValues,
-            @Nullable ProgramScope scope) {
+            @Nullable ProgramScope scope,
+            boolean hasQuorum) {
+        this.hasQuorum = hasQuorum;
         this.scope = scope;
         this.processValues = processValues;
         this.worker = worker;
@@ -64,6 +67,11 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     @Override
     public TaskLineage lineage() {
         return lineage;
+    }
+
+    @Override
+    public boolean hasQuorum() {
+        return hasQuorum;
     }
 
     @Override

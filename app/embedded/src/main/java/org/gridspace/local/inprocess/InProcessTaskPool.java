@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +20,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.sandbox.runtime.grid.PipeSpaceFactory;
+import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.allow.TaskCodeClasses;
 import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
@@ -37,15 +37,14 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     private final Map<ClassLoader, PerProcessValueCache> processValues = new ConcurrentHashMap<>();
     private final ThreadLocal<Map<ClassLoader, LargeValueCopyCache>> storedCopies =
             ThreadLocal.withInitial(HashMap::new);
-    private final Map<UUID, ResidentCopies> residents = new ConcurrentHashMap<>();
     private final PipeSpaceFactory spaces = new PipeSpaceFactory();
     private final AtomicInteger number = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool(
             task -> DaemonThreads.create("gridspace-task-" + number.getAndIncrement(), task));
     private final @Nullable FaultPlan faults;
 
-    /** The class loader of the tasks that have one jar, and whether their job allows local changes. */
-    record Program(ClassLoader loader, boolean allowsLocalChanges) {}
+    /** The class loader of the tasks that have one jar, and whether their job allows local changes and has a quorum. */
+    record Program(ClassLoader loader, boolean allowsLocalChanges, boolean hasQuorum) {}
 
     /** @param faults decides which tasks are lost; null if none are */
     InProcessTaskPool(@Nullable FaultPlan faults) {
@@ -59,9 +58,11 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
             return;
         }
         boolean allowsLocalChanges = false;
+        boolean hasQuorum = false;
         try (var jar = new ZipInputStream(new ByteArrayInputStream(code.bytes()))) {
             for (ZipEntry each = jar.getNextEntry(); each != null; each = jar.getNextEntry()) {
                 allowsLocalChanges |= each.getName().equals(MutationDetector.ALLOWED_FILE);
+                hasQuorum |= each.getName().equals(TaskDataKey.QUORUM_FILE);
                 if (each.getName().equals(TaskCodeClasses.FILE)) {
                     scope(loader).add(TaskCodeClasses.decode(jar.readAllBytes()));
                 }
@@ -69,19 +70,19 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e); // cannot happen: this process has written the jar
         }
-        programs.put(code.sha256(), new Program(loader, allowsLocalChanges));
+        programs.put(code.sha256(), new Program(loader, allowsLocalChanges, hasQuorum));
     }
 
     ProgramScope scope(ClassLoader program) {
         return scopes.computeIfAbsent(program, unused -> new ProgramScope());
     }
 
-    TaskRunner runnerFor(QueuedTaskEntry task, Runnable giveBack) {
+    TaskRunner runnerFor(ThreadWorker host, QueuedTaskEntry task, Runnable giveBack) {
         Program program = programs.getOrDefault(
-                String.valueOf(task.code), new Program(ClassLoader.getSystemClassLoader(), false));
+                String.valueOf(task.code), new Program(ClassLoader.getSystemClassLoader(), false, false));
         // It depends on timing whether a subtask comes to a worker at all.
         boolean hasFaults = faults != null && task.subtask == null;
-        return new ThreadTaskRunner(this, task, program, hasFaults ? faults : null, giveBack);
+        return new ThreadTaskRunner(this, host, task, program, hasFaults ? faults : null, giveBack);
     }
 
     /** Returns the broadcast and per-process values of a program, without those of jobs that have ended. */
@@ -120,14 +121,9 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
                                 processValues(loader)));
     }
 
-    ResidentCopies residents(UUID job, ClassLoader program) {
+    ResidentCopies newResidents(ClassLoader program) {
         PerProcessValueCache values = processValues(program);
-        return residents.computeIfAbsent(
-                job, _ -> new ResidentCopies(values, TaskObjectCodec.ofStates(program, values)));
-    }
-
-    void dropResidents(UUID job) {
-        residents.remove(job);
+        return new ResidentCopies(values, TaskObjectCodec.ofStates(program, values));
     }
 
     PipeSpaceFactory spaces() {
@@ -154,7 +150,6 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     public void close() {
         threads.shutdown();
         processValues.clear();
-        residents.clear();
         LargeResult.discardAll(this);
     }
 }

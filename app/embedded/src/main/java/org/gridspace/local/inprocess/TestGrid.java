@@ -11,6 +11,7 @@ import org.gridspace.client.SpaceClients;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.consumer.TestHooks.RunningConsumer;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.grid.TestLender;
 import org.gridspace.grid.state.TestControl;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,11 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         var started = new TestGrid(InProcessGrid.start(plan), plan);
         started.hooks.install();
         return started;
+    }
+
+    /** Implements {@link TestLender#join}. */
+    public TestLender addLender(String owner) {
+        return grid.addLender(owner);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.function.IntConsumer;
 import org.gridspace.client.consumer.TestHooks.Point;
 import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.graph.ReadHooks;
+import org.gridspace.grid.consume.HandlerTask;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.sandbox.runtime.ThreadStacks;
 import org.gridspace.sandbox.runtime.grid.AttemptGuard;
@@ -43,9 +44,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadTaskRunner implements TaskRunner {
     private final InProcessTaskPool threads;
+    private final ThreadWorker host;
     private final QueuedTaskEntry entry;
     private final ClassLoader program;
     private final boolean allowsLocalChanges;
+    private final boolean hasQuorum;
     private final @Nullable FaultPlan faults;
     private final Runnable giveBack;
     private final @Nullable ResidentStep step;
@@ -69,6 +72,7 @@ final class ThreadTaskRunner implements TaskRunner {
      */
     ThreadTaskRunner(
             InProcessTaskPool threads,
+            ThreadWorker host,
             QueuedTaskEntry entry,
             InProcessTaskPool.Program program,
             @Nullable FaultPlan faults,
@@ -76,10 +80,12 @@ final class ThreadTaskRunner implements TaskRunner {
         this.faults = faults;
         this.giveBack = giveBack;
         this.threads = threads;
+        this.host = host;
         this.entry = entry;
         this.step = ResidentStep.of(entry.task);
         this.program = program.loader();
         this.allowsLocalChanges = program.allowsLocalChanges();
+        this.hasQuorum = program.hasQuorum();
     }
 
     @Override
@@ -92,7 +98,8 @@ final class ThreadTaskRunner implements TaskRunner {
                 messages::add,
                 program,
                 threads.processValues(program),
-                allowsLocalChanges ? null : threads.scope(program));
+                allowsLocalChanges ? null : threads.scope(program),
+                hasQuorum);
         worker.begin(answers(port));
         try {
             threads.execute(() -> runHere(lineage.removeFrom(task), port));
@@ -207,9 +214,11 @@ final class ThreadTaskRunner implements TaskRunner {
                         ? index -> {}
                         : guarded(faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies(), null)));
                 beforeElement.accept(0);
-                value = batch.call(hostOf(batch, port, beforeElement));
+                value = batch.andThen(host::report).call(hostOf(batch, port, beforeElement));
             } else if (body instanceof Callable<?> callable) {
-                value = callable.call();
+                value = entry.subtask == null && !(body instanceof HandlerTask)
+                        ? host.report(callable.call())
+                        : callable.call();
             } else if (body instanceof Runnable runnable) {
                 runnable.run();
             }
@@ -228,7 +237,7 @@ final class ThreadTaskRunner implements TaskRunner {
     }
 
     private ResidentCopies residents() {
-        return threads.residents(Objects.requireNonNull(entry.job), program);
+        return host.residents(Objects.requireNonNull(entry.job), () -> threads.newResidents(program));
     }
 
     private TaskReply replyFor(Throwable thrown, @Nullable Object body) {

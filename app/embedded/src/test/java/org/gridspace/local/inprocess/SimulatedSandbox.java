@@ -62,7 +62,7 @@ public final class SimulatedSandbox implements BiFunction<Integer, Runnable, Tas
         public TaskReply run(byte[] task, TaskRequestHandler worker) throws InterruptedException {
             TaskLineage lineage = TaskLineage.of(task);
             channel = new InProcessTaskChannel(
-                    worker, lineage, messages::add, program, pool.processValues(program), null);
+                    worker, lineage, messages::add, program, pool.processValues(program), null, false);
             space = pool.spaces().of(channel);
             heaps = pool.spaces().heapOf(channel, space);
             worker.begin(this);

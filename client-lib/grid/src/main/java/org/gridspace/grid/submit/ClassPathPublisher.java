@@ -31,7 +31,6 @@ import org.gridspace.job.JobKey;
 import org.gridspace.travel.ClassPathEntry;
 import org.gridspace.travel.ClassPathListCodec;
 import org.gridspace.travel.ProgramEnvironment;
-import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.WithheldNames;
 import org.gridspace.travel.allow.ClassPatterns;
@@ -205,15 +204,12 @@ public final class ClassPathPublisher {
             if (key != null && !(values.isEmpty() && trusted.isEmpty())) {
                 all.add(0, sealed(uploader.uploadProperties(values), key));
             }
-            Map<String, byte[]> made = new HashMap<>(options.resources());
+            Map<String, byte[]> made = options.files();
             made.putAll(jvmSettings);
             made.put(ClassPathListCodec.FILE, ClassPathListCodec.write(all));
             List<String> accepted = options.trust().acceptedResults();
             if (!accepted.isEmpty()) {
                 made.put(ClassPatterns.FILE, ClassPatterns.of(accepted).encode());
-            }
-            if (options.scheduling().needs().quorum() > 1) {
-                made.put(TaskDataKey.QUORUM_FILE, new byte[0]);
             }
             made.put(
                     ProgramEnvironment.VARIABLES_FILE,

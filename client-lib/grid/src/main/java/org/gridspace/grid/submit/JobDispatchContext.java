@@ -31,6 +31,7 @@ import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.task.TaskAttempt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the task dispatcher information about a job's workers, such as which are available and which are trusted.
@@ -82,9 +83,16 @@ public final class JobDispatchContext implements DispatchContext {
         return grid.client().credentials() != null;
     }
 
+    /** Returns the credentials that verify owners. The lenders of a test are not members, even if the program is one. */
+    private @Nullable MemberCredentials ownerKeys() {
+        return trusted.areInProcess() ? null : grid.client().credentials();
+    }
+
     @Override
     public Optional<VoteHistoryFile> votes() {
-        return VoteHistoryFile.of(grid.client().identity());
+        return ownerKeys() == null
+                ? Optional.empty()
+                : VoteHistoryFile.of(grid.client().identity());
     }
 
     @Override
@@ -95,7 +103,7 @@ public final class JobDispatchContext implements DispatchContext {
     /** Nothing can be verified in an unsecured grid. */
     @Override
     public boolean isAttested(Owner owner, QueuedTaskEntry attempt, TaskResultEntry result) {
-        MemberCredentials credentials = grid.client().credentials();
+        MemberCredentials credentials = ownerKeys();
         return credentials == null
                 || Owner.behind(credentials, result.statement(attempt), result.attestation, owner)
                         .equals(owner);
@@ -103,7 +111,7 @@ public final class JobDispatchContext implements DispatchContext {
 
     @Override
     public Owner ownerOf(WorkerOfferEntry offer) {
-        return Owner.behind(grid.client().credentials(), offer.words(), offer.attestation, Owner.of(offer.whose));
+        return Owner.behind(ownerKeys(), offer.words(), offer.attestation, Owner.of(offer.whose));
     }
 
     @Override

@@ -283,7 +283,7 @@ public final class JobEntryWriter {
     /** Returns the job's resources and the list of the program's class path. */
     private JobFiles resources(TaskFuture<?> future) {
         return session.placement() == WorkerPlacement.IN_PROCESS
-                ? properties -> options.resources()
+                ? properties -> options.files()
                 : program.publish(future.loader(), future.program());
     }
 

@@ -65,6 +65,12 @@ public final class MapBatch implements Callable<@Nullable Object> {
         return function instanceof ChainedFunction chain ? functionOf(chain.first) : function;
     }
 
+    /** Returns the same batch with a further function, which gets the result of each element. */
+    public MapBatch andThen(GridFunction<@Nullable Object, @Nullable Object> next) {
+        return new MapBatch(
+                new ChainedFunction((GridFunction<?, ?>) function, next), reducer, elements, options, limitNanos);
+    }
+
     public PackedValues elements() {
         return elements;
     }
