@@ -3,15 +3,25 @@ package org.gridspace.examples.primes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
+import org.gridspace.examples.ExampleArguments;
 import org.gridspace.examples.ProgressListener;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.grid.TestLender;
+import org.gridspace.junit.GridTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +32,46 @@ class PrimesTest {
     @AfterAll
     static void stop() {
         GRID.close();
+    }
+
+    @GridTest
+    void countInRanges_onLendersThatLieAndVanish_isRight(Grid grid) throws Exception {
+        TestLender.join(grid, "eve").lie(Long.class, count -> count + 1);
+        TestLender.join(grid, "ann");
+        TestLender bob = TestLender.join(grid, "bob");
+        GridExecutor pool = grid.executor(
+                "primes", JobOptions.builder().quorum(2).checkAll().build());
+
+        long count = Primes.countInRanges(pool, 1_000_003, 500_001, (_, _) -> {
+            bob.vanish();
+            bob.reappear();
+        });
+
+        assertThat(count).isEqualTo(78_499); // the limit is a prime, and alone in its range
+    }
+
+    @GridTest
+    void example_withAQuorum_resumesFromItsCache(Grid grid, @TempDir Path folder) throws Exception {
+        List<TestLender> lenders = List.of(TestLender.join(grid, "ann"), TestLender.join(grid, "bob"));
+        Path cache = Files.createDirectory(folder.resolve("first"));
+        assertThat(runWithQuorum(grid, cache)).isEqualTo("primes<=1000000: 78498");
+
+        lenders.forEach(TestLender::vanish);
+        Path moved = Files.move(cache, folder.resolve("second")); // a process never reuses what it has stored itself
+
+        assertThat(runWithQuorum(grid, moved)).isEqualTo("primes<=1000000: 78498");
+    }
+
+    private static String runWithQuorum(Grid grid, Path cache) throws Exception {
+        var arguments = ExampleArguments.of(Map.of("limit", "1e6", "quorum", "2"));
+        var out = new StringWriter();
+        System.setProperty("gridspace.cache.directory", cache.toString());
+        try {
+            new PrimesExample().run(grid, arguments, new PrintWriter(out), ProgressListener.none());
+        } finally {
+            System.clearProperty("gridspace.cache.directory");
+        }
+        return out.toString().strip();
     }
 
     @ParameterizedTest
