@@ -15,7 +15,6 @@ import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
 import org.gridspace.job.OwnerRecord;
 import org.gridspace.job.VoteHistoryFile;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.OwnerUsageSummary;
 import picocli.CommandLine.Command;
@@ -52,7 +51,7 @@ public final class SharesCommand extends LookupCommand {
         List<OwnerUsageSummary> all = OwnerUsageSummary.ofAll(workers.stream()
                 .map(worker -> GridWorker.of(worker.address(), worker.attributes()))
                 .toList());
-        List<OwnerRecord> records = VoteHistoryFile.recordsOf(ProcessCredentials.identity());
+        List<OwnerRecord> records = VoteHistoryFile.recordsOf(network.network().identity());
         if (output.json()) {
             Json.print(out(), Json.object("shares", each, "all", all, "records", records));
         } else if (each.isEmpty()) {

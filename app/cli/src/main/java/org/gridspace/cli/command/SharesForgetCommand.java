@@ -4,7 +4,6 @@ import java.io.IOException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.keys.Identity;
-import org.gridspace.keys.ProcessCredentials;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,7 +21,8 @@ public final class SharesForgetCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
-        Identity identity = ProcessCredentials.identity();
+        var shares = (SharesCommand) spec().parent().userObject();
+        Identity identity = shares.network.network().identity();
         if (VoteHistoryFile.recordsOf(identity).stream()
                 .noneMatch(each -> each.owner().equals(owner))) {
             throw UsageErrors.of("this machine has no record of the results of " + owner

@@ -7,7 +7,6 @@ import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
 import org.gridspace.job.OwnerRecord;
 import org.gridspace.job.VoteHistoryFile;
-import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.webui.model.GridMonitor;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.WorkerSummary;
@@ -35,7 +34,7 @@ public final class WorkersCommand extends LookupCommand {
                 var monitor = new GridMonitor(grid.consoleSpaces(), JobAdvisor.NONE, PATIENCE)) {
             workers = grid.workers().isEmpty() ? List.of() : monitor.view().workers();
         }
-        List<OwnerRecord> records = VoteHistoryFile.recordsOf(ProcessCredentials.identity());
+        List<OwnerRecord> records = VoteHistoryFile.recordsOf(network.network().identity());
         if (output.json()) {
             Json.print(out(), Json.object("workers", workers, "records", records));
         } else if (workers.isEmpty()) {
