@@ -214,7 +214,7 @@ final class ThreadTaskRunner implements TaskRunner {
                         ? index -> {}
                         : guarded(faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies(), null)));
                 beforeElement.accept(0);
-                value = batch.andThen(host::report).call(hostOf(batch, port, beforeElement));
+                value = host.reporting(batch).call(hostOf(batch, port, beforeElement));
             } else if (body instanceof Callable<?> callable) {
                 value = entry.subtask == null && !(body instanceof HandlerTask)
                         ? host.report(callable.call())

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.TestLender;
+import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.ResidentCopies;
 import org.gridspace.worker.InProcessWorker;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,12 @@ final class ThreadWorker implements TestLender {
     @Nullable
     Object report(@Nullable Object result) {
         return lie.apply(result);
+    }
+
+    /** Returns a batch whose elements have the results that this worker reports. */
+    @SuppressWarnings("NullAway") // the function may return null
+    MapBatch reporting(MapBatch batch) {
+        return batch.andThen(this::report);
     }
 
     ResidentCopies residents(UUID job, Supplier<ResidentCopies> first) {
