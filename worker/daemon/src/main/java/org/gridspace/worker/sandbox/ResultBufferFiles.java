@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.gridspace.disk.Os;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
@@ -22,9 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResultBufferFiles {
     private static final Logger LOG = System.getLogger(ResultBufferFiles.class.getName());
+    private static final long POLL_NANOS = 2_000_000;
+    private static final long MAX_WAIT_NANOS = 250_000_000;
 
     private final List<Path> files;
     private boolean areKept;
+    private boolean isMasterReading;
     private @Nullable Boolean isOnDisk;
     private @Nullable Path lent;
 
@@ -70,14 +74,21 @@ final class ResultBufferFiles {
 
     /** Returns the number of a free file that the handler has linked to, or {@link SandboxProcessSettings#NO_BUFFER}. */
     int lend(@Nullable TaskRequestHandler handler) {
-        lent = null;
-        for (int i = 0; i < files.size() && areKept && handler != null; i++) {
-            if (isUsable(files.get(i))) {
-                lent = handler.linkResult(files.get(i)) ? files.get(i) : null;
-                return lent == null ? SandboxProcessSettings.NO_BUFFER : i;
+        Path free = areKept && handler != null ? awaitFree() : null;
+        lent = free != null && handler != null && handler.linkResult(free) ? free : null;
+        return lent == null ? SandboxProcessSettings.NO_BUFFER : files.indexOf(lent);
+    }
+
+    /** More results would not help a master that is behind, so this waits a little, but only once for a suspended master. */
+    private @Nullable Path awaitFree() {
+        for (long waitedNanos = 0; ; waitedNanos += POLL_NANOS) {
+            Path free = files.stream().filter(this::isUsable).findFirst().orElse(null);
+            if (free != null || !isMasterReading || waitedNanos >= MAX_WAIT_NANOS) {
+                isMasterReading = free != null;
+                return free;
             }
+            LockSupport.parkNanos(POLL_NANOS);
         }
-        return SandboxProcessSettings.NO_BUFFER;
     }
 
     /** A file in memory is unusable, because the kernel would count it toward the memory of the process. */
