@@ -19,7 +19,7 @@ public final class StepAsideRule {
     private volatile int failures;
     private long sinceNanos; // no commit of this consumer is later
     private volatile boolean isAside;
-    private boolean isUndecided; // others hold entries, and have neither committed nor failed during this row
+    private boolean isUndecided; // others have held entries, and have neither committed nor failed during this row
     private long progressNanos; // when the others were last seen to keep up
     private long probedNanos;
 
@@ -35,6 +35,7 @@ public final class StepAsideRule {
     public void onFailure(long nowNanos) {
         if (failures == 0) {
             isAside = false;
+            isUndecided = false;
             sinceNanos = nowNanos;
             progressNanos = nowNanos - ConsumerTimes.OTHERS_BUSY_NANOS;
         }
@@ -66,7 +67,7 @@ public final class StepAsideRule {
         long rowMillis = TimeUnit.NANOSECONDS.toMillis(askedNanos - sinceNanos) - ROUNDING_MILLIS;
         boolean hasOthers = isFailing() && report.consumers() > 1 && ageMillis < rowMillis;
         isUndecided = report.consumers() > 1
-                && report.held() > ownClaims
+                && (isUndecided || report.held() > ownClaims) // the two counts are from different moments
                 && Math.min(report.commitAgeMillis(), report.secondFailerAgeMillis()) >= rowMillis;
         if (hasOthers) {
             long seenNanos = askedNanos - (report.ready() == 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(ageMillis));

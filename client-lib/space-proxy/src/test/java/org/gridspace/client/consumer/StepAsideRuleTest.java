@@ -83,6 +83,17 @@ class StepAsideRuleTest {
     }
 
     @Test
+    void lastAttempts_whenAReportIsOlderThanAnOwnClaim_areStillSpared() {
+        var oneHeld = new Answer.Consumption(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 2, 9, 1);
+        fail(10);
+
+        rule.update(oneHeld, 0, SECONDS.toNanos(15));
+        rule.update(oneHeld, 1, SECONDS.toNanos(16));
+
+        assertThat(rule.sparesLastAttempts()).isTrue();
+    }
+
+    @Test
     void commit_whileAside_startsANewRow() {
         fail(10);
         report(5, 4, 2, 9, 1);
