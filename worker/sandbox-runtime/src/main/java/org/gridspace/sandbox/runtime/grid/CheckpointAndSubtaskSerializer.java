@@ -12,6 +12,7 @@ import org.gridspace.task.JobSpaceException.Happened;
 import org.gridspace.task.JobSpaceException.Reason;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.travel.LoaderObjectInputStream;
+import org.gridspace.travel.value.ProcessValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ final class CheckpointAndSubtaskSerializer {
     /** Deserializes the output of {@link #subtask}. */
     static Object readSubtask(byte[] bytes, TaskRequestChannel port) throws Exception {
         boolean isJavaSerialization = ByteBuffer.wrap(bytes).getShort() == ObjectStreamConstants.STREAM_MAGIC;
-        Object state = isJavaSerialization ? object(bytes) : port.read(bytes);
+        Object state = isJavaSerialization ? object(bytes, port) : port.read(bytes);
         if (state == null) {
             throw new JobSpaceException(
                     Reason.UNREADABLE, Happened.NO, "the stored checkpoint or subtask is null", null);
@@ -64,13 +65,29 @@ final class CheckpointAndSubtaskSerializer {
     }
 
     /** Resolves classes with the thread's context class loader, which is the job's loader. */
-    private static @Nullable Object object(byte[] bytes) {
+    private static @Nullable Object object(byte[] bytes, TaskRequestChannel port) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try (ObjectInputStream in = new LoaderObjectInputStream(bytes, loader)) {
+        try (ObjectInputStream in = new BindingInput(bytes, loader, port)) {
             return in.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw new JobSpaceException(
                     Reason.UNREADABLE, Happened.NO, "cannot deserialize the checkpoint or subtask: " + e, e);
+        }
+    }
+
+    /** Binds the suppliers of broadcast and per-process values, as a worker does when it reads a subtask. */
+    private static final class BindingInput extends LoaderObjectInputStream {
+        private final TaskRequestChannel port;
+
+        BindingInput(byte[] bytes, ClassLoader loader, TaskRequestChannel port) throws IOException {
+            super(bytes, loader);
+            this.port = port;
+            enableResolveObject(true);
+        }
+
+        @Override
+        protected Object resolveObject(Object read) {
+            return read instanceof ProcessValue ? port.processValues().resolve(read) : read;
         }
     }
 
