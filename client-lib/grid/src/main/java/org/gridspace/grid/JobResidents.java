@@ -1,6 +1,7 @@
 package org.gridspace.grid;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -115,15 +116,15 @@ final class JobResidents implements ResidentDispatch.Job {
         }
 
         private void accept(Kind kind, TaskFuture<?> future, TaskSubmitter.Call call) {
-            boolean isRepeatable =
-                    ownCode.accept(context.grid().packer(), future.program(), kind == Kind.CREATE, kind == Kind.UPDATE);
+            boolean isRepeatable = ownCode.accept(context.grid().packer(), future.program(), kind);
             latest = new Latest(call.packed(), call.entry(), future.program());
             byte[] bytes = Objects.requireNonNull(call.entry().task);
-            long storedBytes = call.captured().blobs().stream()
+            List<CountedBlob> blobs = call.captured().blobs();
+            long storedBytes = blobs.stream()
                     .filter(counted::add)
                     .mapToLong(CountedBlob::bytes)
                     .sum();
-            var packed = new ResidentCall.Packed(bytes, storedBytes, call.captured()::release);
+            var packed = new ResidentCall.Packed(bytes, blobs, storedBytes, call.captured()::release);
             var accepted = new ResidentCall(kind, call.task(), packed, isRepeatable);
             dispatcher.watchDeadline(call.task());
             future.onDone(done -> {
@@ -182,8 +183,8 @@ final class JobResidents implements ResidentDispatch.Job {
         return submitter.packRequest(
                 request,
                 scratchFuture(),
-                code.unchanged(),
-                (task, captured) -> new ResidentCall.Packed(task.bytes(), 0, captured::release));
+                ResidentCode.Widening.NONE,
+                (task, captured) -> new ResidentCall.Packed(task.bytes(), List.of(), 0, captured::release));
     }
 
     private TaskFuture<?> scratchFuture() {

@@ -1,6 +1,9 @@
 package org.gridspace.code;
 
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
+import org.gridspace.code.ClassReferences.Member;
+import org.gridspace.travel.ResidentStep.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The code of one resident. A call can run the methods of objects that earlier calls have created, so it needs their
@@ -10,19 +13,15 @@ import java.util.function.UnaryOperator;
 public final class ResidentCode {
     private final OfJob job;
 
-    /** The classes of the factory and the updates, which may have put objects into the value. */
+    /** The objects and lambdas that the factory and the updates may have put into the value. */
     private TaskClasses ofValue = TaskClasses.NONE;
 
     private TaskClasses ofLastCall = TaskClasses.NONE;
+    private @Nullable Member lastLambda;
 
-    /** Adds the classes of all accepted calls of a job to those of a task. Thread-safe. */
+    /** The classes of all accepted calls of a job. Thread-safe. */
     public static final class OfJob {
         private volatile TaskClasses all = TaskClasses.NONE;
-
-        /** Returns the widening for a task that adds no code of the program. */
-        public Widening unchanged() {
-            return new Widening(this, false, own -> own.and(all));
-        }
     }
 
     /**
@@ -30,8 +29,13 @@ public final class ResidentCode {
      *
      * @param key is the same for all tasks that are likely to end up with the same classes
      * @param ownsValues whether the task may leave its objects to later calls, whose code is not known yet
+     * @param function gets the task's classes, and its method if it is a lambda
      */
-    public record Widening(Object key, boolean ownsValues, UnaryOperator<TaskClasses> function) {}
+    public record Widening(
+            Object key, boolean ownsValues, BiFunction<TaskClasses, @Nullable Member, TaskClasses> function) {
+        /** Adds nothing. */
+        public static final Widening NONE = new Widening(Widening.class, false, (own, _) -> own);
+    }
 
     public ResidentCode(OfJob job) {
         this.job = job;
@@ -39,8 +43,9 @@ public final class ResidentCode {
 
     /** Returns the widening with which to pack the next call. */
     public Widening ofCall(boolean ownsValues) {
-        return new Widening(job, ownsValues, own -> {
+        return new Widening(job, ownsValues, (own, lambda) -> {
             ofLastCall = own;
+            lastLambda = lambda;
             return own.and(job.all);
         });
     }
@@ -49,11 +54,12 @@ public final class ResidentCode {
      * Adds the code of the call that was packed last, and returns whether a replay may run it again. It must not reach
      * the state of the space. Unless it is the factory, it must not write files, connect or start programs either.
      */
-    public boolean accept(TaskPacker packer, Class<?> program, boolean isFactory, boolean isUpdate) {
-        TaskClasses reachable = ofLastCall.and(ofValue);
-        ofValue = isFactory || isUpdate ? reachable : ofValue;
+    public boolean accept(TaskPacker packer, Class<?> program, Kind kind) {
         job.all = job.all.and(ofLastCall);
-        TaskAnalysis code = packer.kindOf(reachable, ClassShippingRules.forTaskClass(program));
-        return !code.usesSpaceState() && (isFactory || !code.hasOutsideEffects());
+        TaskAnalysis code = packer.kindOf(ofLastCall.and(ofValue), ClassShippingRules.forTaskClass(program));
+        if (kind != Kind.READ) {
+            ofValue = ofValue.and(code.leftBehind(lastLambda));
+        }
+        return !code.usesSpaceState() && (kind == Kind.CREATE || !code.hasOutsideEffects());
     }
 }

@@ -66,6 +66,7 @@ final class TaskAnalysis {
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
     private @Nullable Boolean hasOutsideEffects;
+    private final Map<@Nullable Member, TaskClasses> leftBehind = new HashMap<>();
     private @Nullable CodeJar jar;
 
     /** The jars of all jobs that run these tasks, by the job's files. Such jobs may take turns to submit. */
@@ -154,6 +155,24 @@ final class TaskAnalysis {
         return hasOutsideEffects;
     }
 
+    /** Returns the objects and lambdas that these tasks hold or may create, apart from the lambda that is the task itself. */
+    synchronized TaskClasses leftBehind(@Nullable Member task) {
+        return leftBehind.computeIfAbsent(task, _ -> {
+            Set<Class<?>> objects = new HashSet<>(classes.needed());
+            reachability()
+                    .instantiated()
+                    .values()
+                    .forEach(type -> ClassFile.load(type.name(), type.loader()).ifPresent(objects::add));
+            Set<Member> lambdas = new HashSet<>(classes.lambdas());
+            lambdas.remove(task);
+            instructions()
+                    .filter(each -> !(each instanceof MethodInsnNode))
+                    .flatMap(each -> Stream.ofNullable(targetOf(each)))
+                    .forEach(lambdas::add);
+            return new TaskClasses(objects, classes.capturingClasses(), lambdas, classes.enclosing());
+        });
+    }
+
     /** See {@link EnclosingObjects#mayBeKept}. */
     boolean mayKeepEnclosing() {
         return reachability().enclosing().mayBeKept();
@@ -206,10 +225,12 @@ final class TaskAnalysis {
     /** Returns the methods that the tasks' own code calls, or to which it has method references. */
     private Stream<Member> targets() {
         return Stream.concat(
-                classes.lambdas().stream(),
-                reachability().neededMethods().stream()
-                        .flatMap(method -> Stream.of(method.node().instructions.toArray()))
-                        .flatMap(each -> Stream.ofNullable(targetOf(each))));
+                classes.lambdas().stream(), instructions().flatMap(each -> Stream.ofNullable(targetOf(each))));
+    }
+
+    private Stream<AbstractInsnNode> instructions() {
+        return reachability().neededMethods().stream()
+                .flatMap(method -> Stream.of(method.node().instructions.toArray()));
     }
 
     private static @Nullable Member targetOf(AbstractInsnNode instruction) {

@@ -3,6 +3,7 @@ package org.gridspace.code;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.WriteHooks;
@@ -31,10 +32,21 @@ public final class TaskOutcomeSerializer {
 
     /** Returns the hooks with which {@link #ofTask} writes. */
     public static WriteHooks hooksOf(Object task) {
+        return hooksOf(task, _ -> {});
+    }
+
+    /** Like {@link #hooksOf(Object)}, with an action that gets each object. */
+    public static WriteHooks hooksOf(Object task, Consumer<Object> onObject) {
         Object function = MapBatch.functionOf(task);
         ClassShippingRules rules =
                 ClassShippingRules.forTaskClass(ProgramClassFinder.find(function, function.getClass()));
         return new WriteHooks() {
+            @Override
+            public Object replace(Object object) {
+                onObject.accept(object);
+                return object;
+            }
+
             @Override
             public StaticFieldIndex staticFields() {
                 return rules.staticFields();

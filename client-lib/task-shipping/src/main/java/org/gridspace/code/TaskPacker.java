@@ -182,7 +182,7 @@ public final class TaskPacker {
                 }
             }
             TaskClasses own = graph.classes().and(values.classes());
-            TaskClasses all = widening == null ? own : widening.function().apply(own);
+            TaskClasses all = widening == null ? own : widening.function().apply(own, graph.functionMethod());
             next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
             if (next == kind && !kind.unsentFields().check(graph.libraryClasses(), rules) && labels != null) {
                 kind.warnings().forEach(DifferenceWarnings::report);

@@ -14,11 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param index the number of steps that the copy must have had before this one
  * @param isReplay whether the program has the result already, so that only its digest is wanted
  * @param isUntrusted whether the copy stems from a state that an untrusted worker has saved
+ * @param isChecked whether a read must be followed by a check of the value
  */
 public record ResidentStep(
-        Kind kind, int process, int task, long copy, long index, boolean isReplay, boolean isUntrusted) {
-    /** The size of a step's encoding. */
-    public static final int BYTES = Short.BYTES + 2 + 2 * Integer.BYTES + 2 * Long.BYTES;
+        Kind kind,
+        int process,
+        int task,
+        long copy,
+        long index,
+        boolean isReplay,
+        boolean isUntrusted,
+        boolean isChecked) {
+    /** The size of a step's encoding, which ends with the length of the context. */
+    public static final int BYTES = Short.BYTES + 2 + 3 * Integer.BYTES + 2 * Long.BYTES;
 
     private static final short MAGIC = 'G' << 8 | 'S';
 
@@ -30,6 +38,7 @@ public record ResidentStep(
         RESTORE,
         READ,
         UPDATE,
+        /** Returns the state, unless at least as many reads as the task says, if any, turn out to be harmless. */
         SAVE,
         /** Drops the copy, whichever steps it has had. */
         DISCARD
@@ -44,7 +53,14 @@ public record ResidentStep(
         Kind kind = Kind.values()[Math.floorMod(in.get(), Kind.values().length)];
         byte flags = in.get();
         return new ResidentStep(
-                kind, in.getInt(), in.getInt(), in.getLong(), in.getLong(), (flags & 1) != 0, (flags & 2) != 0);
+                kind,
+                in.getInt(),
+                in.getInt(),
+                in.getLong(),
+                in.getLong(),
+                (flags & 1) != 0,
+                (flags & 2) != 0,
+                (flags & 4) != 0);
     }
 
     /** Returns whether the resident may keep and change the values that the task has captured. */
@@ -52,22 +68,37 @@ public record ResidentStep(
         return kind == Kind.CREATE || kind == Kind.UPDATE;
     }
 
-    /** Returns a serialized task with this step in front. */
-    public byte[] prependTo(byte[] serialized) {
-        return ByteBuffer.allocate(BYTES + serialized.length)
+    /**
+     * Returns a serialized task with this step in front.
+     *
+     * @param context empty, or a serialized call that does not run, but supplies the static fields and settings for the step
+     */
+    public byte[] prependTo(byte[] context, byte[] serialized) {
+        return ByteBuffer.allocate(BYTES + context.length + serialized.length)
                 .putShort(MAGIC)
                 .put((byte) kind.ordinal())
-                .put((byte) ((isReplay ? 1 : 0) | (isUntrusted ? 2 : 0)))
+                .put((byte) ((isReplay ? 1 : 0) | (isUntrusted ? 2 : 0) | (isChecked ? 4 : 0)))
                 .putInt(process)
                 .putInt(task)
                 .putLong(copy)
                 .putLong(index)
+                .putInt(context.length)
+                .put(context)
                 .put(serialized)
                 .array();
     }
 
     /** Reverses {@link #prependTo}. */
     public byte[] removeFrom(byte[] serialized) {
-        return Arrays.copyOfRange(serialized, BYTES, serialized.length);
+        return Arrays.copyOfRange(serialized, endOfContext(serialized), serialized.length);
+    }
+
+    /** Returns the context that was passed to {@link #prependTo}. */
+    public byte[] contextIn(byte[] serialized) {
+        return Arrays.copyOfRange(serialized, BYTES, endOfContext(serialized));
+    }
+
+    private static int endOfContext(byte[] serialized) {
+        return BYTES + ByteBuffer.wrap(serialized).getInt(BYTES - Integer.BYTES);
     }
 }

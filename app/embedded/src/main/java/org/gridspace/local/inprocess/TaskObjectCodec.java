@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.FlatObjectSerializer;
@@ -107,8 +108,9 @@ final class TaskObjectCodec {
     static ResidentCopies.StateCodec ofStates(ClassLoader program, PerProcessValueCache values) {
         return new ResidentCopies.StateCodec() {
             @Override
-            public void write(@Nullable Object state, OutputStream to) throws IOException {
-                ObjectGraph.write(state, to, state == null ? WriteHooks.PLAIN : TaskOutcomeSerializer.hooksOf(state));
+            public void write(@Nullable Object state, OutputStream to, Consumer<Object> onObject) throws IOException {
+                ObjectGraph.write(
+                        state, to, state == null ? WriteHooks.PLAIN : TaskOutcomeSerializer.hooksOf(state, onObject));
             }
 
             @Override

@@ -1,6 +1,11 @@
 package org.gridspace.grid.dispatch;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.gridspace.code.CountedBlob;
 import org.gridspace.failure.GridException;
 import org.gridspace.grid.resident.ResidentState;
 import org.gridspace.task.GridFile;
@@ -17,6 +22,8 @@ public final class ResidentCall implements ResidentState.Call {
     private final int number;
     private final @Nullable Packed packed;
     private final @Nullable GridFile state;
+    /** The large values that this call keeps. */
+    private final List<CountedBlob> blobs;
 
     /** Null once the program has the outcome, so that the history does not keep results. */
     private @Nullable DispatchedTask task;
@@ -24,11 +31,12 @@ public final class ResidentCall implements ResidentState.Call {
     /**
      * A serialized task.
      *
-     * @param storedBytes the size of the large values that it is the first to keep
-     * @param release frees those values
+     * @param blobs its large values
+     * @param storedBytes the size of those that it is the first to keep
+     * @param release frees the large values
      */
     @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-    public record Packed(byte[] bytes, long storedBytes, Runnable release) {}
+    public record Packed(byte[] bytes, List<CountedBlob> blobs, long storedBytes, Runnable release) {}
 
     /** Creates a call of the program. */
     public ResidentCall(Kind kind, DispatchedTask task, Packed packed, boolean isRepeatable) {
@@ -38,20 +46,44 @@ public final class ResidentCall implements ResidentState.Call {
         this.packed = packed;
         this.isRepeatable = isRepeatable;
         this.state = null;
+        this.blobs = packed.blobs;
     }
 
     /**
      * Creates a request of the master, which is serialized each time it is sent.
      *
      * @param number the number of the factory's task
-     * @param state the saved state to restore, or null
      */
-    ResidentCall(Kind kind, int number, @Nullable GridFile state) {
+    ResidentCall(Kind kind, int number) {
+        this(kind, number, null, List.of());
+    }
+
+    private ResidentCall(Kind kind, int number, @Nullable GridFile state, List<CountedBlob> blobs) {
         this.kind = kind;
         this.number = number;
         this.state = state;
+        this.blobs = blobs;
         this.packed = null;
         this.isRepeatable = true;
+    }
+
+    /**
+     * Returns the request to restore a state, which takes over the broadcast values whose suppliers are in that state.
+     *
+     * @param inputs the names of those values
+     * @param history the calls that have made the state
+     */
+    static ResidentCall restoring(int number, GridFile state, String[] inputs, List<ResidentCall> history) {
+        Set<String> missing = new HashSet<>(Arrays.asList(inputs));
+        List<CountedBlob> kept = new ArrayList<>();
+        for (ResidentCall call : history) {
+            for (CountedBlob blob : call.blobs) {
+                if (blob.stored().anyMatch(part -> missing.remove(part.name())) && blob.tryRetain()) {
+                    kept.add(blob);
+                }
+            }
+        }
+        return new ResidentCall(Kind.RESTORE, number, state, kept);
     }
 
     int number() {
@@ -64,9 +96,10 @@ public final class ResidentCall implements ResidentState.Call {
         return packed;
     }
 
-    /** Returns the object to serialize for a request of the master. */
-    Object request() {
-        return state == null ? kind.name() : state;
+    /** Returns the state that this request restores, or null. */
+    @Nullable
+    GridFile state() {
+        return state;
     }
 
     /** Returns the task whose future is still to get the outcome, or null. */
@@ -121,6 +154,7 @@ public final class ResidentCall implements ResidentState.Call {
             packed.release.run();
         } else if (state != null) {
             state.release();
+            blobs.forEach(CountedBlob::release);
         }
     }
 }

@@ -75,7 +75,7 @@ public final class ResidentDispatch {
         /** Passes the state of the residents to those who watch the job. */
         void report(ResidentReport residents);
 
-        /** Serializes a request of the master. May block. */
+        /** Serializes a request of the master, without static fields. May block. */
         ResidentCall.Packed pack(Object request);
 
         /** Reads a result for which no future waits. May block. */
@@ -162,7 +162,7 @@ public final class ResidentDispatch {
 
     /** Creates a resident. */
     public Handle create(String name, ResidentCall factory) {
-        var save = new ResidentCall(Kind.SAVE, factory.number(), null);
+        var save = new ResidentCall(Kind.SAVE, factory.number());
         var tenant = new Tenant(new ResidentState<>(
                 name, save, () -> ThreadLocalRandom.current().nextLong(), this::maxHistoryBytes));
         enqueue(() -> tenants.add(tenant));
@@ -226,6 +226,7 @@ public final class ResidentDispatch {
 
     /** Moves the residents of a worker that has left or is silent. */
     private void review(ResidentProcess process) {
+        process.pausedTicks = Math.max(0, process.pausedTicks - 1);
         process.unavailableTicks = process.worker.isAvailable() ? 0 : process.unavailableTicks + 1;
         boolean isGivenUp = process.unavailableTicks > PATIENCE_TICKS
                 || process.unavailableTicks > 0
@@ -254,7 +255,7 @@ public final class ResidentDispatch {
         if (candidates().isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "A resident waits for its recovery, because no worker has enough free memory; add a worker or close other residents");
+                    "A resident waits, because no worker has enough free memory for it; add a worker, close other residents or raise the limit memory");
         }
     }
 
@@ -298,7 +299,11 @@ public final class ResidentDispatch {
 
     /** Starts the next exchange of an idle process. Freeing memory goes first, and the residents take turns. */
     private void advance(ResidentProcess process) {
-        if (process.exchange != null || !process.worker.isAvailable() || isClosed || parts.links.get() == null) {
+        if (process.exchange != null
+                || process.pausedTicks > 0
+                || !process.worker.isAvailable()
+                || isClosed
+                || parts.links.get() == null) {
             return;
         }
         for (int left = process.tenants.size(); left > 0 && process.garbage.isEmpty(); left--) {
@@ -315,7 +320,7 @@ public final class ResidentDispatch {
             }
         }
         if (!process.garbage.isEmpty()) {
-            var discard = List.of(new ResidentCall(Kind.DISCARD, 0, null));
+            var discard = List.of(new ResidentCall(Kind.DISCARD, 0));
             begin(process, new ResidentExchange(exchanges, process, null, process.garbage.element(), discard));
         }
     }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResidentExchange {
     private static final String MEMORY_LIMIT = "memory";
+    private static final byte[] NO_CONTEXT = {};
 
     private final Link link;
     private final ResidentProcess process;
@@ -60,7 +61,7 @@ final class ResidentExchange {
      * @param byAttempt the exchanges that wait for a result
      * @param own runs actions on the thread of the dispatch
      * @param onEnded called when a process is free for its next exchange
-     * @param onNoRoom called when a resident cannot be rebuilt beside the others of its process
+     * @param onNoRoom called when a resident cannot be built beside the others of its process
      */
     record Link(
             ResidentDispatch.Job job,
@@ -90,14 +91,19 @@ final class ResidentExchange {
             sendCalls();
             return;
         }
-        CompletableFuture.supplyAsync(() -> link.job().pack(first.request()), link.parts.threads())
+        Object request = Objects.requireNonNullElse(first.state(), tenant == null ? 0 : tenant.state.uncheckedReads());
+        // Deserializing a state may use static fields, which only the program's threads can serialize safely.
+        byte[] context = tenant != null && first.kind() == Kind.RESTORE
+                ? Objects.requireNonNull(tenant.state.firstWaiting().packed()).bytes()
+                : NO_CONTEXT;
+        CompletableFuture.supplyAsync(() -> link.job().pack(request), link.parts.threads())
                 .whenComplete((packed, failure) -> link.own.execute(() -> {
                     if (failure != null) {
                         abort(String.valueOf(failure.getCause()));
                         return;
                     }
                     release = packed.release();
-                    tasks.add(step(0, packed));
+                    tasks.add(step(0, context, packed));
                     send(process.worker.queue(), tasks);
                 }));
     }
@@ -110,7 +116,7 @@ final class ResidentExchange {
             total += bytes;
             boolean fits = link.job().mayBatch() && bytes <= TaskBatch.MAX_ITEM_BYTES && total < TaskBatch.FULL_BYTES;
             if (fits || tasks.isEmpty()) {
-                tasks.add(step(tasks.size(), packed));
+                tasks.add(step(tasks.size(), NO_CONTEXT, packed));
             }
             if (!fits) {
                 break;
@@ -119,11 +125,19 @@ final class ResidentExchange {
         send(process.worker.queue(), tasks);
     }
 
-    private byte[] step(int position, ResidentCall.Packed packed) {
+    private byte[] step(int position, byte[] context, ResidentCall.Packed packed) {
         ResidentCall call = calls.get(position);
+        boolean isChecked = tenant != null && tenant.state.needsCheck(call);
         return new ResidentStep(
-                        call.kind(), process.number, call.number(), copy, firstIndex + position, isReplay, isUntrusted)
-                .prependTo(packed.bytes());
+                        call.kind(),
+                        process.number,
+                        call.number(),
+                        copy,
+                        firstIndex + position,
+                        isReplay,
+                        isUntrusted,
+                        isChecked)
+                .prependTo(context, packed.bytes());
     }
 
     private void send(String queue, List<byte[]> steps) {
@@ -308,12 +322,13 @@ final class ResidentExchange {
         ResultEntry result = vote.result();
         boolean hasThrown = has(result, ResultEntry.Kind.THREW);
         ResidentReply reply = ResidentReply.decode(vote.value());
-        if (reply != null && reply.haveReadsEffects()) {
-            state.keepReads();
-        }
-        if (isReplay && MEMORY_LIMIT.equals(result.limit) && process.tenants.size() > 1) {
+        boolean isBuilding = isReplay || call.kind() == Kind.CREATE;
+        if (isBuilding && MEMORY_LIMIT.equals(result.limit) && process.tenants.size() > 1) {
             state.onCopyLost(null);
             link.onNoRoom.accept(of, process);
+        } else if (hasThrown(result, MissingCopyException.class)) {
+            state.onCopyLost(null);
+            process.pauseFor(of);
         } else if (vote.isLost() || call.kind() == Kind.RESTORE && reply == null) {
             state.onCopyLost(reasonOf(vote));
         } else if (hasThrown(result, DamagedCopyException.class)) {
@@ -322,12 +337,7 @@ final class ResidentExchange {
             call.deliver(vote);
             state.onAborted(vote.describeFailure());
         } else if (call.kind() == Kind.SAVE) {
-            if (reply != null && reply.value() instanceof GridFile file) {
-                of.bytes = file.size();
-                state.onSaved(new ResidentCall(Kind.RESTORE, call.number(), file), vote.isTrusted(), millis);
-            } else {
-                state.onSaveFailed();
-            }
+            onSaveEnded(of, call, reply, vote.isTrusted(), millis);
         } else if (reply == null) {
             String thrown = "threw " + Objects.hash(result.className, result.message) + ".";
             onFailure(state, call, vote, hasThrown ? thrown : "returned", millis);
@@ -335,7 +345,24 @@ final class ResidentExchange {
             process.heapBytes = reply.heapBytes();
             of.bytes = of.bytes < 0 ? Math.max(0, reply.bytes()) : of.bytes;
             call.deliver(new ResultVote(result, reply.value(), null, false, vote.isTrusted()));
-            state.onFinished(reply.bytes() < 0 ? null : "returned " + reply.digest() + ".", millis);
+            of.pauseTicks = isReplay ? of.pauseTicks : 0;
+            state.onFinished(
+                    reply.bytes() < 0 ? null : "returned " + reply.digest() + ".", reply.harmlessReads(), millis);
+        }
+    }
+
+    private static void onSaveEnded(
+            Tenant of, ResidentCall call, @Nullable ResidentReply reply, boolean isTrusted, long millis) {
+        if (reply != null
+                && reply.value() instanceof Object[] parts
+                && parts.length == 2
+                && parts[0] instanceof GridFile file
+                && parts[1] instanceof String[] inputs) {
+            of.bytes = file.size();
+            of.state.onSaved(
+                    ResidentCall.restoring(call.number(), file, inputs, of.state.history()), isTrusted, millis);
+        } else {
+            of.state.onNotSaved(reply == null ? 0 : reply.harmlessReads());
         }
     }
 
@@ -350,7 +377,7 @@ final class ResidentExchange {
             threw.kind = ResultEntry.Kind.THREW.toString();
             state.end(each -> each.deliver(new ResultVote(threw, null, failure, false, vote.isTrusted())));
         } else {
-            state.onFinished(outcome, millis);
+            state.onFinished(outcome, 0, millis);
         }
     }
 

@@ -7,6 +7,8 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.concurrent.ThreadLocalRandom;
+import org.gridspace.common.Backoff;
 import org.gridspace.grid.resident.ResidentState;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,13 @@ import org.jspecify.annotations.Nullable;
  * task at a time. Confined to the thread of its dispatch.
  */
 final class ResidentProcess {
+    private static final System.Logger LOG = System.getLogger(ResidentProcess.class.getName());
     /** The share of a heap that values may fill. The rest is for calls and for the garbage collector. */
     private static final double USABLE_HEAP = 0.75;
 
     private static final int FIRST_BATCH = 16;
+    private static final Backoff PAUSE_TICKS = new Backoff(1, 600);
+    private static final int WARNING_TICKS = 32;
 
     final CandidateWorker worker;
     final int number;
@@ -37,8 +42,10 @@ final class ResidentProcess {
 
     long heapBytes = Long.MAX_VALUE;
     int unavailableTicks;
+    /** The time until this process gets its next step. */
+    long pausedTicks;
 
-    /** Whether a rebuild has run out of memory since a resident has last left. */
+    /** Whether the building of a value has run out of memory since a resident has last left. */
     boolean isFull;
 
     /** A resident, with the master's knowledge of its place and size. */
@@ -52,6 +59,8 @@ final class ResidentProcess {
         long bytes = -1;
 
         int batchLimit = FIRST_BATCH;
+        /** The pause after the next copy that vanishes, which grows until a call finishes. */
+        long pauseTicks;
 
         Tenant(ResidentState<ResidentCall> state) {
             this.state = state;
@@ -87,6 +96,18 @@ final class ResidentProcess {
                         .thenComparingInt(process -> process.number);
         return (roomy.isEmpty() ? all : roomy)
                 .stream().min(order).filter(process -> !process.isFilling()).orElse(null);
+    }
+
+    /** Leaves the worker to its other tasks for a while, because rebuilding a copy would only evict their process in turn. */
+    void pauseFor(Tenant vanished) {
+        pausedTicks = Backoff.jittered(vanished.pauseTicks, 2, ThreadLocalRandom.current());
+        vanished.pauseTicks = PAUSE_TICKS.after(vanished.pauseTicks);
+        if (vanished.pauseTicks == WARNING_TICKS) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The calls of " + vanished.state.name() + " wait, because " + worker
+                            + " keeps ending its process; if other tasks need the memory, raise the worker's --memory");
+        }
     }
 
     void remove(Tenant tenant) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The master's state machine for one resident. It holds the calls that wait, and the history from which a lost copy of the
- * value is rebuilt: the factory or a saved state, and all calls since the first update after that.
+ * value is rebuilt: the factory or a saved state, and all calls since then. Reads leave the history when a check has shown
+ * that the value is still the one that it starts with.
  *
  * <p>The owner sends the steps that {@link #next} returns, and reports the outcome of each in order. It may stop at any
  * step and ask again, because a copy refuses a step that it has had. Not thread-safe.
@@ -41,11 +42,15 @@ public final class ResidentState<C extends ResidentState.Call> {
     private int replayed;
 
     private boolean isUntrusted;
-    private boolean keepsReads;
+    /** Whether the history has an update. */
+    private boolean isUpdated;
+    /** Whether a replayed read has given another result, which is harmless only if no read has changed the value. */
+    private boolean hasDiffered;
+
     private boolean isSaving;
     /** An update that must not run twice, and that may have started. */
     private @Nullable C unrepeatable;
-    /** The reason why the history cannot rebuild the value, in which case it is empty. */
+    /** The reason why the history cannot rebuild the value. */
     private @Nullable String obstacle;
 
     private long historyBytes;
@@ -155,42 +160,73 @@ public final class ResidentState<C extends ResidentState.Call> {
      * Records that the next step, which is not a save, has returned or thrown.
      *
      * @param outcome describes the result, or is null if results of this call cannot be compared
+     * @param harmlessReads the number of calls up to this one that a check has shown to be reads that have changed nothing
      */
-    public void onFinished(@Nullable String outcome, long millis) {
+    public void onFinished(@Nullable String outcome, long harmlessReads, long millis) {
         steps++;
         if (isReplaying()) {
-            Finished<C> before = history.get(replayed++);
-            if (outcome == null || !outcome.startsWith(before.outcome)) {
-                String what = before.call.kind() == Kind.CREATE
-                        ? "its factory has not given the same value again"
-                        : "a replayed call has not given the same result again";
-                lose("its process was lost, and " + what + "; let it depend only on the values that it is given");
-            }
+            onReplayed(outcome, harmlessReads);
             return;
         }
         C call = waiting.remove();
         faults = 0;
         unrepeatable = null;
         unsavedMillis += millis;
-        if (obstacle != null || call.kind() == Kind.READ && history.size() == 1 && !keepsReads) {
-            call.release();
-            return;
-        }
-        historyBytes += history.isEmpty() ? 0 : call.bytes();
+        isUpdated |= call.kind() == Kind.UPDATE;
+        historyBytes += call.kind() == Kind.CREATE ? 0 : call.bytes();
         history.add(new Finished<>(call, String.valueOf(outcome)));
         replayed++;
-        if (outcome == null) {
-            forgetHistory("its value cannot be serialized, so a new copy could not be checked");
+        if (forgetReads(harmlessReads)) {
+            return;
+        } else if (outcome == null) {
+            obstacle = "its value cannot be serialized, so a new copy could not be checked";
         } else if (!call.isRepeatable()) {
-            forgetHistory("code that can use the space, write files or connect would have to run again");
-        } else if (isHistoryFull() && saveFailures >= MAX_SAVE_FAILURES) {
+            obstacle = "code that can use the space, write files or connect would have to run again";
+        }
+        if (isHistoryFull() && saveFailures >= MAX_SAVE_FAILURES) {
             forgetHistory("its value could not be saved, and it has had more calls than the program can keep");
         }
     }
 
-    /** Records that reads may change the value, so that the history needs them as it needs updates. */
-    public void keepReads() {
-        keepsReads = true;
+    private void onReplayed(@Nullable String outcome, long harmlessReads) {
+        Finished<C> before = history.get(replayed++);
+        hasDiffered |= outcome == null || !outcome.startsWith(before.outcome);
+        if (!isReplaying() && forgetReads(harmlessReads)) {
+            return;
+        } else if (hasDiffered && (before.call.kind() != Kind.READ || isUpdated || !isReplaying())) {
+            String what = before.call.kind() == Kind.CREATE
+                    ? "its factory has not given the same value again"
+                    : "a replayed call has not given the same result again";
+            lose("its process was lost, and " + what + "; let it depend only on the values that it is given");
+        }
+    }
+
+    /** Returns the number of harmless reads that would show that the value needs no saving, or 0 if none would. */
+    public int uncheckedReads() {
+        return isUpdated || obstacle != null || history.isEmpty() ? 0 : history.size() - 1;
+    }
+
+    /** Returns whether a recovery depends on a check of the value after a call that is about to be sent. */
+    public boolean needsCheck(C call) {
+        return !isUpdated
+                && obstacle == null
+                && (isReplaying() ? call.equals(history.getLast().call) : !call.isRepeatable());
+    }
+
+    /** Shortens the history to its first call, and returns true, if all others are among the harmless reads. */
+    private boolean forgetReads(long harmlessReads) {
+        if (uncheckedReads() == 0 || harmlessReads < uncheckedReads()) {
+            return false;
+        }
+        restartHistory(history.removeFirst());
+        return true;
+    }
+
+    private void restartHistory(Finished<C> first) {
+        forgetHistory(null);
+        history.add(first);
+        replayed = 1;
+        unsavedMillis = 0;
     }
 
     private void forgetHistory(@Nullable String why) {
@@ -198,6 +234,8 @@ public final class ResidentState<C extends ResidentState.Call> {
         history.clear();
         replayed = 0;
         historyBytes = 0;
+        isUpdated = false;
+        hasDiffered = false;
         obstacle = why;
     }
 
@@ -208,19 +246,16 @@ public final class ResidentState<C extends ResidentState.Call> {
      */
     public void onSaved(C restore, boolean isFromTrustedWorker, long millis) {
         steps++;
-        forgetHistory(null);
-        history.add(new Finished<>(restore, ""));
-        replayed = 1;
+        restartHistory(new Finished<>(restore, ""));
         isUntrusted |= !isFromTrustedWorker;
         saveFailures = 0;
         saveMillis = millis;
-        unsavedMillis = 0;
     }
 
-    /** Records that saving the value has thrown. */
-    public void onSaveFailed() {
+    /** Records that the request to save the value has thrown, or has found only harmless reads. */
+    public void onNotSaved(long harmlessReads) {
         steps++;
-        saveFailures++;
+        saveFailures += forgetReads(harmlessReads) ? 0 : 1;
     }
 
     /**
@@ -252,7 +287,7 @@ public final class ResidentState<C extends ResidentState.Call> {
     /**
      * Starts again with a new copy, or fails the resident if its value cannot be rebuilt.
      *
-     * @param fault the reason for the loss, or null if it says nothing about the resident, as when a worker has left
+     * @param fault the reason for the loss, or null if it says nothing about the resident, as when a worker has left or evicted it
      */
     public void onCopyLost(@Nullable String fault) {
         if (obstacle != null) {
@@ -266,6 +301,7 @@ public final class ResidentState<C extends ResidentState.Call> {
         copy = copyIds.getAsLong();
         steps = 0;
         replayed = 0;
+        hasDiffered = false;
     }
 
     /** Fails all waiting and further calls with {@link ResidentLost}, unless the resident has ended. */
@@ -302,6 +338,16 @@ public final class ResidentState<C extends ResidentState.Call> {
     /** Returns whether the value stems from a state that an untrusted worker has saved. */
     public boolean isUntrusted() {
         return isUntrusted;
+    }
+
+    /** Returns the calls of the history. */
+    public List<C> history() {
+        return history.stream().map(Finished::call).toList();
+    }
+
+    /** Returns the oldest unfinished call. There is one whenever a replay is sent. */
+    public C firstWaiting() {
+        return waiting.element();
     }
 
     /** Returns the ID of the current copy. */

@@ -21,7 +21,7 @@ class ResidentSamplerTest {
     }
 
     private static ResidentCall request() {
-        return new ResidentCall(Kind.SAVE, 0, null);
+        return new ResidentCall(Kind.SAVE, 0);
     }
 
     private ResidentReport after(int seconds, List<Tenant> tenants) {

@@ -21,6 +21,10 @@ class ResidentSimulationTest {
 
     private enum Program {
         STEADY,
+        /** Only reads, of which some change the value. */
+        DRAWING,
+        /** Only reads, of which some give another result in each copy, but change nothing. */
+        SAMPLING,
         UNSAVABLE,
         /** Some updates give another result in each copy. */
         ERRATIC,
@@ -35,7 +39,7 @@ class ResidentSimulationTest {
             for (int seed = 0; seed < RandomizedTestRuns.runs(1_000); seed++) {
                 lost += new Run(program, seed).isLost() ? 1 : 0;
             }
-            assertThat(lost > 0).as("%s loses residents", program).isEqualTo(program != Program.STEADY);
+            assertThat(lost > 0).as("%s loses residents", program).isEqualTo(program.compareTo(Program.UNSAVABLE) >= 0);
         }
     }
 
@@ -47,7 +51,7 @@ class ResidentSimulationTest {
                 var skipped = new Call(kind, 0);
                 var later = new Call(Kind.READ, 0);
                 List.of(new Call(Kind.CREATE, 0), skipped, later).forEach(state::add);
-                state.onFinished("created", 0);
+                state.onFinished("created", 0, 0);
 
                 skipped.isLate = isLate;
                 state.next(1);
@@ -64,6 +68,8 @@ class ResidentSimulationTest {
         final Kind kind;
         final long operand;
         boolean isSpecial;
+        boolean draws;
+        boolean isChecked;
         boolean hasEffect;
         boolean isCancelled;
         boolean isLate;
@@ -117,9 +123,13 @@ class ResidentSimulationTest {
     private static final class Copy {
         long value;
         long steps;
+        long beforeReads;
+        long reads;
     }
 
-    private record Entry(long copy, long index, List<Call> calls) {}
+    private record Result(long value, long harmlessReads) {}
+
+    private record Entry(long copy, long index, List<Call> calls, int uncheckedReads) {}
 
     private static final class Run {
         private final Program program;
@@ -147,7 +157,7 @@ class ResidentSimulationTest {
             submit(Kind.CREATE);
             for (int submitted = 0; submitted < CALLS; exchange()) {
                 for (int more = random.nextInt(4); more > 0; more--, submitted++) {
-                    submit(random.nextInt(3) == 0 ? Kind.READ : Kind.UPDATE);
+                    submit(onlyReads() || random.nextInt(3) == 0 ? Kind.READ : Kind.UPDATE);
                 }
                 Call any = all.get(random.nextInt(all.size()));
                 any.isCancelled |= !any.isDone && any.kind != Kind.CREATE && any.kind != Kind.RESTORE;
@@ -170,10 +180,15 @@ class ResidentSimulationTest {
             return all.stream().anyMatch(call -> call.isLost);
         }
 
+        private boolean onlyReads() {
+            return program == Program.DRAWING || program == Program.SAMPLING;
+        }
+
         private void submit(Kind kind) {
             var call = new Call(kind, random.nextLong());
-            boolean isRare = kind == Kind.UPDATE && random.nextInt(30) == 0;
-            call.isSpecial = isRare && program == Program.ERRATIC;
+            boolean isRare = kind == (onlyReads() ? Kind.READ : Kind.UPDATE) && random.nextInt(30) == 0;
+            call.isSpecial = isRare && (program == Program.ERRATIC || program == Program.SAMPLING);
+            call.draws = isRare && program == Program.DRAWING;
             call.hasEffect = isRare && program == Program.EFFECTFUL;
             all.add(call);
             state.add(call);
@@ -184,7 +199,8 @@ class ResidentSimulationTest {
                 run(abandoned.remove(random.nextInt(abandoned.size())));
             }
             List<Call> calls = state.next(1 + random.nextInt(8));
-            var entry = new Entry(state.copy(), state.steps(), calls);
+            var entry = new Entry(state.copy(), state.steps(), calls, state.uncheckedReads());
+            calls.forEach(call -> call.isChecked = state.needsCheck(call) || random.nextInt(30) == 0);
             assertThat(calls).as(label).allMatch(call -> call.releases == 0);
             switch (faultsInARow > 1 ? -1 : random.nextInt(30)) {
                 case 0 -> abandoned.add(entry); // an outage
@@ -199,20 +215,19 @@ class ResidentSimulationTest {
         }
 
         /** Runs the first steps of an entry, and returns their results, or null if the process lacks the copy. */
-        private List<Long> run(Entry entry) {
+        private List<Result> run(Entry entry) {
             if (entry.index == 0) {
                 copies.putIfAbsent(entry.copy, new Copy());
             }
             Copy copy = copies.get(entry.copy);
-            List<Long> results = new ArrayList<>();
+            List<Result> results = new ArrayList<>();
             if (!entry.calls.isEmpty() && (copy == null || copy.steps != entry.index)) {
                 return null;
             }
             for (Call call : entry.calls) {
                 call.runs++;
                 copy.steps++;
-                copy.value = apply(call, copy.value) + (call.isSpecial ? random.nextInt() : 0);
-                results.add(copy.value);
+                results.add(run(call, copy, entry.uncheckedReads));
                 if (random.nextInt(5) == 0) {
                     break;
                 }
@@ -220,15 +235,31 @@ class ResidentSimulationTest {
             return results;
         }
 
+        private Result run(Call call, Copy copy, int uncheckedReads) {
+            long noise = call.isSpecial ? random.nextInt() : 0;
+            copy.value = apply(call, copy.value) + (call.kind == Kind.UPDATE ? noise : 0);
+            copy.reads += call.kind == Kind.READ ? 1 : 0;
+            long harmlessReads = copy.value == copy.beforeReads ? copy.reads : 0;
+            if (call.kind == Kind.READ) {
+                return new Result(copy.value + noise, call.isChecked ? harmlessReads : 0);
+            } else if (call.kind == Kind.SAVE && uncheckedReads > 0 && harmlessReads >= uncheckedReads) {
+                return new Result(0, harmlessReads);
+            }
+            copy.beforeReads = copy.value;
+            copy.reads = 0;
+            return new Result(copy.value, 0);
+        }
+
         private static long apply(Call call, long value) {
             return switch (call.kind) {
                 case CREATE, RESTORE -> call.operand;
                 case UPDATE -> 31 * value + call.operand;
-                case READ, SAVE, DISCARD -> value;
+                case READ -> call.draws ? value + 1 : value;
+                case SAVE, DISCARD -> value;
             };
         }
 
-        private void deliver(Entry entry, List<Long> results) {
+        private void deliver(Entry entry, List<Result> results) {
             if (results == null) {
                 faultsInARow++;
                 state.onCopyLost("missing");
@@ -236,23 +267,25 @@ class ResidentSimulationTest {
             }
             for (int i = 0; i < results.size() && !state.isOver(); i++) {
                 Call call = entry.calls.get(i);
-                long result = results.get(i);
-                if (call.kind == Kind.SAVE && program == Program.UNSAVABLE) {
-                    state.onSaveFailed();
+                long result = results.get(i).value;
+                long harmlessReads = results.get(i).harmlessReads;
+                if (call.kind == Kind.SAVE && (harmlessReads > 0 || program == Program.UNSAVABLE)) {
+                    state.onNotSaved(harmlessReads);
                 } else if (call.kind == Kind.SAVE) {
+                    assertThat(program).as(label).isNotEqualTo(Program.SAMPLING);
                     var restore = new Call(Kind.RESTORE, result);
                     restore.isDone = true;
                     all.add(restore);
                     state.onSaved(restore, true, random.nextInt(1_000));
                 } else {
                     if (!state.isReplaying()) {
-                        plain = call.isSpecial ? result : apply(call, plain);
-                        assertThat(result).as(label).isEqualTo(plain);
+                        plain = call.isSpecial && call.kind == Kind.UPDATE ? result : apply(call, plain);
+                        assertThat(call.isSpecial || result == plain).as(label).isTrue();
                         assertThat(call.isDone).as(label).isFalse();
                         call.isDone = true;
                         faultsInARow = 0;
                     }
-                    state.onFinished(result + ".", random.nextInt(8_000));
+                    state.onFinished(result + ".", harmlessReads, random.nextInt(8_000));
                 }
             }
         }

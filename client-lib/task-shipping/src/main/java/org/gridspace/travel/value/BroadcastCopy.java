@@ -40,6 +40,11 @@ final class BroadcastCopy {
         return change;
     }
 
+    /** Returns whether an object is one of those whose changes are looked for. */
+    boolean contains(Object object) {
+        return snapshot != null && snapshot.contains(object);
+    }
+
     /** Looks for a change, which {@link #afterUse} then returns. */
     synchronized void compare() {
         if (snapshot != null) {

@@ -89,6 +89,14 @@ public final class PerProcessValueCache implements ReadHooks {
             return known == null ? null : known.get();
         }
 
+        /** Returns whether an object may be this value's supplier or a mutable part of it. */
+        boolean mayBeReachedThrough(Object object) {
+            BroadcastCopy copy = broadcastCopy();
+            return isFactory
+                    || object instanceof ProcessValue supplier && supplier.id().equals(id)
+                    || copy != null && copy.contains(object);
+        }
+
         /** See {@link GeneratorCopies#repeatedDraws}. */
         @Nullable
         String repeatedDraws() {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.GraphSnapshot.Change;
 import org.gridspace.task.GridFile;
@@ -34,7 +35,8 @@ public final class ResidentCopies {
 
     /** Serializes the saved states of residents. */
     public interface StateCodec {
-        void write(@Nullable Object state, OutputStream to) throws IOException;
+        /** @param onObject gets each object of the state */
+        void write(@Nullable Object state, OutputStream to, Consumer<Object> onObject) throws IOException;
 
         /** @param isTrusted false if the reader for untrusted data must be used */
         @Nullable
@@ -63,9 +65,7 @@ public final class ResidentCopies {
     private static final class Copy {
         private final Map<Class<?>, Long> calls = new HashMap<>();
 
-        /** The broadcast values that the copy may hold. Each step checks them, as if it had used them. */
-        private final Set<PerProcessValueCache.Entry> held = new HashSet<>();
-
+        private final HeldValues held = new HeldValues();
         private @Nullable Object value;
         private long steps; // guarded by the ResidentCopies
 
@@ -75,31 +75,26 @@ public final class ResidentCopies {
         /** The state that reads must preserve, if one has been checked since the last update. */
         private SoftReference<@Nullable GraphSnapshot> beforeReads = new SoftReference<>(null);
 
-        private boolean haveReadsEffects;
+        /** The number of reads since that state. */
+        private long reads;
 
         /** Counts a call. A comparison reads a whole value, so only a function's first, second, fourth and so on get one. */
         boolean isCheckDue(Object function) {
             return Long.bitCount(calls.merge(function.getClass(), 1L, Long::sum)) == 1;
         }
 
-        /** Tolerates changes that come with use, as in a generator or a library's cache. */
-        void compareWith(@Nullable GraphSnapshot before) {
+        /**
+         * Returns the number of reads since a state if they have changed nothing, and otherwise 0. Tolerates changes that come
+         * with use, as in a generator or a library's cache.
+         */
+        long compareWith(@Nullable GraphSnapshot before) {
             Change change = before == null ? Change.NONE : before.change();
-            haveReadsEffects |= change != Change.NONE;
             if (change == Change.DATA) {
                 throw new DamagedCopyException(
                         "a function that was passed to read has changed its value, or another"
-                                + " resident has changed a broadcast value that it holds. A recovery would lose that change; pass the function to update instead, or copy the broadcast value");
+                                + " resident has changed a broadcast value that it holds; pass the function to update instead, or copy the broadcast value");
             }
-        }
-
-        void endReads() {
-            compareWith(beforeReads.get());
-            beforeReads.clear();
-        }
-
-        Object reply(@Nullable Object result, @Nullable Object described) {
-            return ResidentReply.encode(result, described, haveReadsEffects);
+            return before != null && change == Change.NONE ? reads : 0;
         }
     }
 
@@ -138,12 +133,12 @@ public final class ResidentCopies {
             if (copy.openUpdates.addAndGet(step.kind() == Kind.UPDATE ? -1 : 0) > 0) {
                 throw new DamagedCopyException("an update has failed before it could run; its future has the reason");
             }
-            processValues.used().addAll(copy.held);
+            copy.held.addTo(processValues.used());
             try {
                 return run(step, Objects.requireNonNull(task), copy);
             } finally {
                 if (step.ownsValues()) {
-                    copy.held.addAll(processValues.used());
+                    copy.held.add(processValues.used(), codec, copy.value);
                 }
             }
         }
@@ -153,48 +148,62 @@ public final class ResidentCopies {
         return switch (step.kind()) {
             case CREATE -> {
                 copy.value = ((Callable<?>) task).call();
-                yield copy.reply(null, copy.value);
+                yield ResidentReply.encode(null, copy.value, 0);
             }
             case RESTORE -> {
                 GridFile file = (GridFile) task;
                 try (InputStream in = new BufferedInputStream(LargeValueFiles.open(file.path()), BUFFER_BYTES)) {
                     copy.value = codec.read(in, file.size(), !step.isUntrusted());
                 }
-                yield copy.reply(null, null);
+                yield ResidentReply.encode(null, null, 0);
             }
-            case READ, UPDATE -> {
-                Object result = step.kind() == Kind.READ ? read(task, copy) : update(task, copy);
-                yield copy.reply(step.isReplay() ? null : result, result);
-            }
-            case SAVE -> {
-                copy.endReads();
-                copy.calls.clear(); // the master will not keep the next reads, so they need a check
-                yield copy.reply(GridFile.write("resident", out -> codec.write(copy.value, out)), null);
-            }
+            case READ -> read(step, task, copy);
+            case UPDATE -> reply(step, update(task, copy), 0);
+            case SAVE -> save((Integer) task, copy);
             case DISCARD -> throw new MissingCopyException();
         };
     }
 
-    private @Nullable Object read(Object function, Copy copy) throws Exception {
-        if (!copy.isCheckDue(function)) {
-            return apply(function, copy);
+    private static Object reply(ResidentStep step, @Nullable Object result, long harmlessReads) {
+        return ResidentReply.encode(step.isReplay() ? null : result, result, harmlessReads);
+    }
+
+    private Object save(int uncheckedReads, Copy copy) {
+        long harmlessReads = copy.compareWith(copy.beforeReads.get());
+        if (uncheckedReads > 0 && harmlessReads >= uncheckedReads) {
+            return ResidentReply.encode(null, null, harmlessReads);
         }
-        GraphSnapshot before = copy.beforeReads.get();
-        if (before == null) {
+        copy.beforeReads.clear();
+        copy.calls.clear(); // the next read records the state that is saved now
+        Set<String> inputs = new HashSet<>();
+        GridFile file = GridFile.write("resident", out -> inputs.addAll(copy.held.write(codec, copy.value, out)));
+        return ResidentReply.encode(new Object[] {file, inputs.toArray(String[]::new)}, null, 0);
+    }
+
+    private Object read(ResidentStep step, Object function, Copy copy) throws Exception {
+        boolean isChecked = copy.isCheckDue(function) || step.isChecked();
+        GraphSnapshot before = copy.beforeReads.get(); // each use postpones the clearing of the reference
+        if (isChecked && before == null) {
             before = processValues.snapshot(copy.value);
             copy.beforeReads = new SoftReference<>(before);
-            copy.haveReadsEffects |= before == null; // the job allows local changes
+            copy.reads = 0;
         }
+        before = isChecked ? before : null;
+        copy.reads++;
+        Object result;
+        long harmlessReads;
         try {
-            return apply(function, copy);
+            result = apply(function, copy);
         } finally {
-            copy.compareWith(before);
+            harmlessReads = copy.compareWith(before);
         }
+        return reply(step, result, harmlessReads);
     }
 
     /** Other residents may hold the same broadcast values, so a change must show before they use them. */
     private @Nullable Object update(Object function, Copy copy) throws Exception {
-        copy.endReads();
+        copy.compareWith(copy.beforeReads.get());
+        copy.beforeReads.clear();
         try {
             return apply(function, copy);
         } finally {

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a resident's step. It travels as arrays, which a master accepts from any worker.
  *
- * @param value the result for the program
+ * @param value the result for the program, or an array with a saved state and the inputs of the suppliers in it
  * @param digest the digest of the call's result or of the factory's value
  * @param bytes the serialized size of that, or -1 if it cannot be serialized and so has no digest
  * @param heapBytes the most heap that the resident's process may use
- * @param haveReadsEffects whether reads may change the value in a way that is tolerated, so that a replay needs them
+ * @param harmlessReads the number of calls up to this step that a check has shown to be reads that have changed nothing
  */
-public record ResidentReply(@Nullable Object value, long digest, long bytes, long heapBytes, boolean haveReadsEffects) {
+public record ResidentReply(@Nullable Object value, long digest, long bytes, long heapBytes, long harmlessReads) {
     private static final int NUMBERS = 4;
 
     /** Leaves out the fields that cannot be serialized, such as connections, so that the others are still compared. */
@@ -49,7 +49,7 @@ public record ResidentReply(@Nullable Object value, long digest, long bytes, lon
     }
 
     /** Returns the encoded reply that carries one object and describes another. */
-    static Object encode(@Nullable Object value, @Nullable Object described, boolean haveReadsEffects) {
+    static Object encode(@Nullable Object value, @Nullable Object described, long harmlessReads) {
         var digester = new Digester();
         try {
             ObjectGraph.write(described, digester, digester);
@@ -57,7 +57,7 @@ public record ResidentReply(@Nullable Object value, long digest, long bytes, lon
             digester.bytes = -1;
         }
         long digest = ByteBuffer.wrap(digester.hash.digest()).getLong();
-        long[] numbers = {digest, digester.bytes, Runtime.getRuntime().maxMemory(), haveReadsEffects ? 1 : 0};
+        long[] numbers = {digest, digester.bytes, Runtime.getRuntime().maxMemory(), harmlessReads};
         return new @Nullable Object[] {value, numbers};
     }
 
@@ -67,7 +67,7 @@ public record ResidentReply(@Nullable Object value, long digest, long bytes, lon
                         && parts.length == 2
                         && parts[1] instanceof long[] numbers
                         && numbers.length == NUMBERS
-                ? new ResidentReply(parts[0], numbers[0], numbers[1], numbers[2], numbers[3] != 0)
+                ? new ResidentReply(parts[0], numbers[0], numbers[1], numbers[2], numbers[3])
                 : null;
     }
 }

@@ -141,7 +141,7 @@ final class JobTaskExecutor {
                                 batchHost,
                                 settings.resultBytes(),
                                 out)
-                        .as(step),
+                        .as(step, whole),
                 out,
                 exitHandler);
         batchHost.setTask(-1);

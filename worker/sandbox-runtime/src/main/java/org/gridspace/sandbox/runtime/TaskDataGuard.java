@@ -46,8 +46,8 @@ final class TaskDataGuard implements WriteHooks {
     private final Predicate<Class<?>> program = TaskCodeClasses.program(packages);
     private volatile StaticFieldIndex staticFields;
 
-    /** Observes the files in the outcome that a thread is writing. */
-    private final ThreadLocal<@Nullable Consumer<FileContent>> files = new ThreadLocal<>();
+    /** Observes the objects of the outcome that a thread is writing. */
+    private final ThreadLocal<@Nullable Consumer<Object>> observers = new ThreadLocal<>();
 
     private TaskDataGuard(JobJar jar, JobClassLoader loader, byte @Nullable [] keys, TaskCodeClasses code) {
         this.loader = loader;
@@ -107,13 +107,13 @@ final class TaskDataGuard implements WriteHooks {
         return allowed.skippedHooks();
     }
 
-    /** Writes the value or the exception of a task, and reports each of its files. */
-    void writeOutcome(@Nullable Object outcome, OutputStream to, Consumer<FileContent> onFile) throws IOException {
-        files.set(onFile);
+    /** Writes the value or the exception of a task, and reports each of its objects. */
+    void writeOutcome(@Nullable Object outcome, OutputStream to, Consumer<Object> onObject) throws IOException {
+        observers.set(onObject);
         try {
             ObjectGraph.write(outcome, to, this);
         } finally {
-            files.set(null);
+            observers.set(null);
         }
     }
 
@@ -121,9 +121,10 @@ final class TaskDataGuard implements WriteHooks {
     ResidentCopies.StateCodec ofStates() {
         return new ResidentCopies.StateCodec() {
             @Override
-            public void write(@Nullable Object state, OutputStream to) throws IOException {
-                writeOutcome(state, to, file -> {
-                    if (!file.hasBytes()) {
+            public void write(@Nullable Object state, OutputStream to, Consumer<Object> onObject) throws IOException {
+                writeOutcome(state, to, object -> {
+                    onObject.accept(object);
+                    if (object instanceof FileContent file && !file.hasBytes()) {
                         throw new IllegalArgumentException("a resident that holds a large GridFile cannot be saved");
                     }
                 });
@@ -143,11 +144,9 @@ final class TaskDataGuard implements WriteHooks {
     @Override
     public Object replace(Object object) {
         loader.advisor().onReturned(object);
-        if (object instanceof FileContent file) {
-            Consumer<FileContent> onFile = files.get();
-            if (onFile != null) {
-                onFile.accept(file);
-            }
+        Consumer<Object> observer = observers.get();
+        if (observer != null) {
+            observer.accept(object);
         }
         return object instanceof ReportingProperties properties ? properties.plainCopy() : object;
     }

@@ -11,6 +11,7 @@ import org.gridspace.task.file.FileContent;
 import org.gridspace.travel.ResidentStep;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.Subtasks;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * task thread.
  */
 final class TaskInvocation {
+    private static final byte[] NO_CONTEXT = {};
+
     private final byte[] task;
     private final long jobHigh;
     private final long jobLow;
@@ -29,6 +32,7 @@ final class TaskInvocation {
     private final int number;
     private boolean deserialized;
     private @Nullable ResidentStep step;
+    private byte[] context = NO_CONTEXT;
 
     /**
      * Creates the invocation of one task.
@@ -59,9 +63,14 @@ final class TaskInvocation {
         this.result = new ResultOutputStream(resultBytes, out);
     }
 
-    /** Makes the task a step of a resident, unless that is null. */
-    TaskInvocation as(@Nullable ResidentStep ofResident) {
+    /**
+     * Makes the task a step of a resident, unless that is null.
+     *
+     * @param whole the serialized task with the step in front
+     */
+    TaskInvocation as(@Nullable ResidentStep ofResident, byte[] whole) {
         step = ofResident;
+        context = ofResident == null ? NO_CONTEXT : ofResident.contextIn(whole);
         return this;
     }
 
@@ -97,10 +106,14 @@ final class TaskInvocation {
             program.residents().begin(step);
         }
         ProgramStateRestorer.OpenedTask opened = program.open(task, number, step != null && step.ownsValues());
+        Object body = opened.task();
+        if (context.length > 0) {
+            opened = program.open(TaskLineage.of(context).removeFrom(context), number);
+        }
         Subtasks.packWith(opened::packer);
         Object value;
         try {
-            value = call(opened.task());
+            value = call(body);
         } catch (Exception | Error e) {
             loader.advisor().explain(e);
             leaveAfter(e);
@@ -166,20 +179,22 @@ final class TaskInvocation {
     byte[] serialize(Throwable thrown) throws IOException {
         var bytes = new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
         int most = Math.min(result.limit(), SandboxProcessSettings.MAX_THROWABLE_WITH_FILES);
-        write(thrown, bytes, loader, file -> {
-            bytes.raiseLimitTo((int) Math.min(most, bytes.limit() + (file.hasBytes() ? file.size() : 0)));
+        write(thrown, bytes, loader, object -> {
+            if (object instanceof FileContent file && file.hasBytes()) {
+                bytes.raiseLimitTo((int) Math.min(most, bytes.limit() + file.size()));
+            }
         });
         return bytes.toByteArray();
     }
 
     private void write(@Nullable Object value, OutputStream to) throws IOException {
-        write(value, to, loader, file -> {});
+        write(value, to, loader, object -> {});
     }
 
     /** Serializes an object as a graph with a result header, for a master that has the same classes. */
-    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, Consumer<FileContent> onFile)
+    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, Consumer<Object> onObject)
             throws IOException {
         to.write(ResultHeader.blank());
-        loader.resultHooks().writeOutcome(value, to, onFile);
+        loader.resultHooks().writeOutcome(value, to, onObject);
     }
 }

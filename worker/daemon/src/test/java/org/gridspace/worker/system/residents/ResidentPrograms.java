@@ -4,13 +4,16 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -35,6 +38,70 @@ final class ResidentPrograms {
         public void accept(long value) {
             if (value < 0 && !new File("log").delete()) {
                 throw new IllegalStateException("there is no log");
+            }
+        }
+    }
+
+    /** A setting that only the thread that has created it may serialize, because the program changes it on that thread. */
+    static final class Confined implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        private final String owner = Thread.currentThread().getName();
+        private final int[] factor = {3};
+
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            if (!owner.equals(Thread.currentThread().getName())) {
+                throw new ConcurrentModificationException();
+            }
+            out.defaultWriteObject();
+        }
+    }
+
+    /** A value with a supplier, whose deserialization needs a static field. */
+    static final class Scaled implements Serializable {
+        static Confined setting;
+        private static final long serialVersionUID = 1L;
+
+        @SuppressWarnings("serial") // a broadcast value's supplier is serializable
+        Supplier<int[]> table;
+
+        int factor;
+
+        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+            in.defaultReadObject();
+            factor = setting.factor[0];
+        }
+    }
+
+    /** Runs k-means, and prints each round's centers and number of workers. A line of input starts a round. */
+    static final class KMeans {
+        static final int PARTS = 24;
+
+        private KMeans() {}
+
+        static double[] firstCenters() {
+            return new double[] {0.1, 0.2, 0.3, 0.9};
+        }
+
+        public static void main(String[] args) {
+            int count = Integer.parseInt(args[1]);
+            try (Grid grid = Grid.connect(args[0]);
+                    GridExecutor pool = grid.executor("k-means")) {
+                List<Resident<double[]>> parts = IntStream.range(0, PARTS)
+                        .mapToObj(part -> pool.resident(() -> points(part, count)))
+                        .toList();
+                parts.forEach(part -> part.read(points -> points.length).join());
+                System.out.println("loaded");
+                double[] centers = firstCenters();
+                while (IO.readln() != null) {
+                    double[] now = centers;
+                    List<GridFuture<double[]>> sums = parts.stream()
+                            .map(part -> part.read(points -> assign(points, now)))
+                            .toList();
+                    centers = centersOf(sums.stream().map(GridFuture::join).toList());
+                    System.out.println(Arrays.toString(centers) + " from "
+                            + sums.stream().map(GridFuture::worker).distinct().count());
+                }
             }
         }
     }

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.worker.TestGrid.PATIENCE;
 
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.failure.ResidentLost;
@@ -29,6 +33,8 @@ import org.gridspace.worker.TestGrid;
 import org.gridspace.worker.TestSpace;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
+import org.gridspace.worker.system.residents.ResidentPrograms.KMeans;
+import org.gridspace.worker.system.residents.ResidentPrograms.Scaled;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
-/** Tests residents in real sandboxes. With {@code -Dgridspace.test.mebibytes=600}, k-means has 1.2 GB of points. */
+/** Tests residents in real sandboxes. With {@code -Dgridspace.test.mebibytes=600}, k-means has 1.2 GB of points and a master of 256 MB. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SetSystemProperty(key = "gridspace.timeout.session-lease", value = "5s")
 class ResidentsIT {
@@ -84,6 +90,12 @@ class ResidentsIT {
         testGrid.startWorkers(count, Files.writeString(folder.resolve("small.policy"), policy));
     }
 
+    private static void endProcesses(WorkerNode worker) {
+        worker.pause(true);
+        await().atMost(PATIENCE).until(() -> worker.stats().children() == 0);
+        worker.pause(false);
+    }
+
     private static void signal(String name, Process worker) throws Exception {
         assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + worker.pid())
                         .start()
@@ -95,29 +107,28 @@ class ResidentsIT {
     void kMeans_withTwiceAWorkersHeapOfPoints_equalsThreadsAndMovesLittle() throws Exception {
         startWorkers(3, HEAP_MIB);
         int count = (HEAP_MIB << 20) / Double.BYTES / 12;
-        try (GridExecutor pool = grid.executor("k-means")) {
-            List<Resident<double[]>> parts = IntStream.range(0, 24)
-                    .mapToObj(part -> pool.resident(() -> ResidentPrograms.points(part, count)))
-                    .toList();
-            parts.forEach(part -> part.read(points -> points.length).join());
-            double[] centers = {0.1, 0.2, 0.3, 0.9};
+        List<String> heap = List.of("-Xmx" + Math.max(64, 256 * HEAP_MIB / 600) + "m");
+        Process master = TestGrid.command(heap, KMeans.class, testGrid.uri(SPACE), Integer.toString(count))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            assertThat(master.inputReader().readLine()).isEqualTo("loaded");
+            double[] centers = KMeans.firstCenters();
             for (int round = 0; round < 5; round++) {
                 double[] now = centers;
+                centers = ResidentPrograms.centersOf(IntStream.range(0, KMeans.PARTS)
+                        .parallel()
+                        .mapToObj(part -> ResidentPrograms.assign(ResidentPrograms.points(part, count), now))
+                        .toList());
                 long before = route.forwardedBytes();
-                List<GridFuture<double[]>> sums = parts.stream()
-                        .map(part -> part.read(points -> ResidentPrograms.assign(points, now)))
-                        .toList();
-                centers = ResidentPrograms.centersOf(
-                        sums.stream().map(GridFuture::join).toList());
+                master.outputWriter().newLine();
+                master.outputWriter().flush();
 
+                assertThat(master.inputReader().readLine()).isEqualTo(Arrays.toString(centers) + " from 3");
                 assertThat(route.forwardedBytes() - before).isBetween(1L, 1_000_000L);
-                assertThat(sums.stream().map(GridFuture::worker).distinct()).hasSize(3);
-                assertThat(centers)
-                        .isEqualTo(ResidentPrograms.centersOf(IntStream.range(0, parts.size())
-                                .parallel()
-                                .mapToObj(part -> ResidentPrograms.assign(ResidentPrograms.points(part, count), now))
-                                .toList()));
             }
+        } finally {
+            master.destroyForcibly().waitFor();
         }
     }
 
@@ -194,12 +205,102 @@ class ResidentsIT {
             });
             long time = logged.read(cell -> cell[0]).join();
 
-            worker.pause(true);
-            await().atMost(PATIENCE).until(() -> worker.stats().children() == 0);
-            worker.pause(false);
+            endProcesses(worker);
 
             assertThat(generator.read(Random::nextLong).join()).isEqualTo(expected.nextLong());
             assertThat(logged.read(cell -> cell[0]).join()).isEqualTo(time);
+        }
+    }
+
+    @Test
+    void reads_beforeALoss_keepAnUncheckedChangeFromBeingForgotten_andNeedNotRepeatOtherwise() throws Exception {
+        try (WorkerNode worker = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor("reads")) {
+            Resident<int[]> changed = pool.resident(() -> new int[1]);
+            Resident<int[]> sampled = pool.resident(() -> new int[] {7});
+            Resident<int[]> logged = pool.resident(() -> new int[] {7});
+            Resident<int[]> loaded =
+                    pool.resident(() -> Math.random() < 0 && new File("input").delete() ? null : new int[1]);
+            for (int term : new int[] {0, 0, 1}) {
+                changed.read(cell -> cell[0] += term).join();
+                sampled.read(_ -> ThreadLocalRandom.current().nextLong()).join();
+                logged.read(cell -> cell[0] < 0 && new File("log").delete()).join();
+                loaded.update(cell -> ++cell[0]).join();
+            }
+
+            endProcesses(worker);
+
+            assertThatThrownBy(changed.read(cell -> cell[0])::join).hasMessageContaining("update instead");
+            assertThat(sampled.read(cell -> cell[0]).join()).isEqualTo(7);
+            assertThat(logged.read(cell -> cell[0]).join()).isEqualTo(7);
+            assertThat(loaded.read(cell -> cell[0]).join()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void savedState_keepsTheBroadcastOfItsSupplier_andGetsStaticFieldsFromTheProgramsThread() throws Exception {
+        Scaled.setting = new ResidentPrograms.Confined();
+        try (WorkerNode worker = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor("saved")) {
+            Supplier<int[]> table = pool.broadcast(new int[] {7});
+            Resident<Scaled> value = pool.resident(Scaled::new);
+            value.update(scaled -> scaled.table = table).join();
+            pool.release(table);
+            // This update must not run again, so a save follows it.
+            value.update(scaled -> scaled.factor < 0 && new File("log").delete());
+            value.read(scaled -> scaled.factor).join();
+
+            endProcesses(worker);
+
+            assertThat(value.read(scaled -> scaled.factor * scaled.table.get()[0])
+                            .join())
+                    .isEqualTo(21);
+        }
+    }
+
+    @Test
+    void jobs_onAWorkerWithMemoryForOneProcess_takeTurns() throws Exception {
+        try (WorkerNode _ = WorkerNode.start(TestGrid.config(testGrid.network()).withMemory(1L << 30), false);
+                GridExecutor one = grid.executor("one");
+                GridExecutor other = grid.executor("other")) {
+            List<Resident<int[]>> both = List.of(one.resident(() -> new int[1]), other.resident(() -> new int[1]));
+            both.forEach(each -> each.update(cell -> ++cell[0]).join());
+
+            List<GridFuture<Integer>> counts =
+                    both.stream().map(each -> each.update(cell -> ++cell[0])).toList();
+
+            assertThat(counts.stream().map(GridFuture::join)).containsExactly(2, 2);
+            assertThat(one.explain()).singleElement().asString().doesNotContain("recoveries 0");
+        }
+    }
+
+    @Test
+    void update_thatAlwaysEndsItsProcess_losesTheResident() throws Exception {
+        try (WorkerNode _ = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor("halt")) {
+            Resident<int[]> value = pool.resident(() -> new int[1]);
+            value.update(_ -> {
+                Runtime.getRuntime().halt(1);
+                return null;
+            });
+
+            assertThatThrownBy(value.read(cell -> cell[0])::join).hasCauseInstanceOf(ResidentLost.class);
+        }
+    }
+
+    @Test
+    void factory_withoutRoomBesideAnotherResident_waitsUntilThatIsClosed() throws Exception {
+        startWorkers(1, 64);
+        try (GridExecutor pool = grid.executor("full")) {
+            Resident<byte[]> first = pool.resident(() -> new byte[40 << 20]);
+            first.read(bytes -> bytes.length).join();
+
+            GridFuture<Integer> length = pool.resident(() -> new byte[40 << 20]).read(bytes -> bytes.length);
+            await().atMost(PATIENCE)
+                    .until(() -> length.isDone() || pool.explain().toString().contains("free memory"));
+            first.close();
+
+            assertThat(length.join()).isEqualTo(40 << 20);
         }
     }
 
