@@ -28,6 +28,7 @@ import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.task.heap.TaskHeaps;
 import org.gridspace.travel.Subtasks;
 import org.gridspace.travel.TaskDataKey;
+import org.gridspace.travel.UncopiedValues;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.ChunkRequest;

@@ -22,6 +22,7 @@ import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.TaskLineage;
+import org.gridspace.travel.UncopiedValues;
 import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
 

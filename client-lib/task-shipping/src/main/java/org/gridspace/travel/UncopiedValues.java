@@ -1,4 +1,4 @@
-package org.gridspace.sandbox.runtime.grid;
+package org.gridspace.travel;
 
 import java.io.Serializable;
 import java.util.Set;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Recognizes the subtasks and results that need no copy inside one process. Such a value can always be serialized, which
  * runs none of the job's code, and its copy would behave like the original at any later time. Stateless.
  */
-final class UncopiedValues {
+public final class UncopiedValues {
     /** Keeps a lambda below the size limit of a subtask, however many strings it captures. */
     private static final int MAX_STRING_LENGTH = 4_096;
 
@@ -30,12 +30,12 @@ final class UncopiedValues {
     private UncopiedValues() {}
 
     /** Returns whether a subtask is a lambda that captures only values which {@link #includes} accepts. */
-    static boolean includesSubtask(Object subtask) {
+    public static boolean includesSubtask(Object subtask) {
         return subtask.getClass().isHidden() && allFieldsMatch(subtask, UncopiedValues::includes);
     }
 
     /** Returns whether a value is null, a box, a short string, an enum constant, or shared between processes already. */
-    static boolean includes(@Nullable Object value) {
+    public static boolean includes(@Nullable Object value) {
         if (value instanceof String text) {
             return text.length() <= MAX_STRING_LENGTH;
         }
