@@ -198,6 +198,7 @@ final class JobResidents implements ResidentDispatch.Job {
     public CompletableFuture<ResultVote> read(TaskResultEntry result, boolean isTrusted) {
         var vote = new CompletableFuture<ResultVote>();
         TaskFuture<?> into = scratchFuture();
+        into.setOfResident();
         outcomes.read(result, isTrusted, System.nanoTime(), into, into, read -> {
             Throwable failure = read.isCancelled() || !read.isDone() ? new CancellationException() : read.failure();
             vote.complete(new ResultVote(result, failure == null ? read.join() : null, failure, false, isTrusted));

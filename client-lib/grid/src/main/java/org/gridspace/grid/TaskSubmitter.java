@@ -132,6 +132,7 @@ final class TaskSubmitter {
     /** Like {@link #submit}, for a factory or call of a resident, which goes to a receiver instead of a queue. */
     void submitCall(Object function, TaskFuture<?> future, ResidentCode.Widening widening, Consumer<Call> receiver) {
         lifecycle.requireOpen();
+        future.setOfResident();
         packRequest(function, future, widening, (packed, captured) -> {
             send(
                     future,

@@ -11,6 +11,7 @@ final class TaskAssignment {
     private long lastCheckMillis;
     private boolean isSlow;
     private boolean isAnswered;
+    private boolean hasProgressed;
 
     TaskAssignment(CandidateWorker worker, long nowMillis, QueuedTaskEntry entry, TaskChannel.Attempt attempt) {
         this.worker = worker;
@@ -56,6 +57,15 @@ final class TaskAssignment {
 
     void markSlow() {
         isSlow = true;
+    }
+
+    /** Returns whether another attempt has continued from a new checkpoint, which this one shares, since this one began. */
+    boolean hasProgressed() {
+        return hasProgressed;
+    }
+
+    void markProgressed() {
+        hasProgressed = true;
     }
 
     /** Returns whether the result has arrived and is being read. */

@@ -203,7 +203,7 @@ final class TaskScheduler {
             queued.remove();
         }
         for (TaskState task : List.copyOf(started)) {
-            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task))) {
+            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task), selector::isExcluded)) {
                 quorumStats.undecided();
                 fail(
                         task,
@@ -353,6 +353,7 @@ final class TaskScheduler {
         if (task.isDecided()) {
             return;
         } else if (scheduling.needs().quorum() == 1) {
+            task.assignments().forEach(TaskAssignment::markProgressed);
             task.markDecided();
             listener.onTimeUp(task.order(), worker.workerId());
             return;
@@ -378,7 +379,9 @@ final class TaskScheduler {
             return;
         }
         // A worker may have been assigned before the task was restricted to trusted workers.
-        if (vote.isLost() || !task.accepts(assignment.worker())) {
+        if (vote.isLost()
+                || !task.accepts(assignment.worker())
+                || assignment.hasProgressed() && vote.result().isAtTimeLimit()) {
             awaitingWorker.add(task);
             return;
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.job.Owner;
 import org.gridspace.job.Scheduling;
@@ -93,7 +94,11 @@ final class TaskState {
         reputableOwner = !hasBegun && !scheduling.checksAll() && owner.checkRate() < 1 ? owner : null;
         hasBegun = true;
         stuckSinceMillis = -1;
-        assignments.add(assignment);
+        if (checkpointOwners().contains(checkpointOwnerAt(assignment.worker()))) {
+            addContinuation(assignment);
+        } else {
+            assignments.add(assignment);
+        }
     }
 
     /**
@@ -242,8 +247,9 @@ final class TaskState {
      * for some time.
      *
      * @param hasMore whether an eligible worker exists
+     * @param isExcluded tells by an owner's key whether the owner gets no more tasks
      */
-    boolean isQuorumUnreachable(long nowMillis, boolean hasMore) {
+    boolean isQuorumUnreachable(long nowMillis, boolean hasMore, Predicate<String> isExcluded) {
         long beyond = ballots().count() - scheduling.needs().quorum();
         if (beyond < 0 || !assignments.isEmpty() || hasMore && voteGroups.size() <= MAX_EXTRA_ATTEMPTS + 1) {
             stuckSinceMillis = -1;
@@ -253,14 +259,17 @@ final class TaskState {
             dispatchedTask().addHistory("waits for a further owner, because " + describeVotes());
         }
         stuckSinceMillis = stuckSinceMillis < 0 ? nowMillis : stuckSinceMillis;
-        return hasMore || nowMillis - stuckSinceMillis > patienceMillis(beyond == 0 ? 20_000 : 2_000);
+        return hasMore || nowMillis - stuckSinceMillis > patienceMillis(beyond == 0 ? 20_000 : 2_000, isExcluded);
     }
 
     /** Returns how long to wait for a further owner. The more work a failure would waste, the longer that is. */
-    private long patienceMillis(long leastMillis) {
+    private long patienceMillis(long leastMillis, Predicate<String> isExcluded) {
         List<String> voters =
                 ballots().map(ballot -> checkpointOwnerAt(ballot.from)).toList();
-        return Math.max(workedMillis, voters.containsAll(checkpointOwners()) ? leastMillis : ABSENCE_MILLIS);
+        boolean mayResume = checkpointOwners().stream()
+                .filter(owner -> !owner.equals(TaskCheckpoint.SHARED)) // from a run without a quorum
+                .anyMatch(owner -> !voters.contains(owner) && !isExcluded.test(owner));
+        return Math.max(workedMillis, mayResume ? ABSENCE_MILLIS : leastMillis);
     }
 
     /** Returns whether there are so many different results that no more workers are asked. */

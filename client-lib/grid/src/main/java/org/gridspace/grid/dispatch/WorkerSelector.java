@@ -199,6 +199,12 @@ final class WorkerSelector {
                 .orElse(null);
     }
 
+    /** Returns whether the owner with the given key has made an offer, and gets no more tasks. */
+    boolean isExcluded(String owner) {
+        OwnerReputation known = owners.get(owner);
+        return known != null && known.isExcluded();
+    }
+
     boolean hasCapacity() {
         return free.size() > 0;
     }

@@ -2,8 +2,11 @@ package org.gridspace.grid.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import org.gridspace.grid.dispatch.FakeJob.Task;
+import org.gridspace.job.VoteHistory;
+import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.travel.TaskLineage;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +89,62 @@ class TimeLimitSchedulingTest extends SchedulerScenario {
         advance(TaskState.ABSENCE_MILLIS);
         assertThat(task.state()).isEqualTo("running");
         advance(1);
+        assertThat(task.state()).contains("did not reach a quorum");
+    }
+
+    @Test
+    void timeLimit_ofASecondCopySoonAfterTheFirst_continuesOnce() {
+        start(1, 0, null, true, "a1", "b1");
+        submit(1);
+        answer(1, job.last().entry.queue, "short");
+        Task task = submit(0);
+        String first = job.last().entry.queue;
+        advance(5_000);
+        String second = job.last().entry.queue;
+        assertThat(second).isNotEqualTo(first);
+        timeUp(0, first, 1);
+        job.hasAdvanced = false;
+
+        timeUp(0, second, 1);
+
+        assertThat(task.state()).isEqualTo("running");
+        timeUp(0, job.last().entry.queue, 1);
+        assertThat(task.state()).contains("thrown");
+    }
+
+    @Test
+    void quorum_ownerWithACheckpointThatKeepsLosingTheTask_cannotKeepItOpen() {
+        start(2, 0, null, false, "a1", "b1", "c1");
+        job.checkpointOwners.addAll(List.of("a", "b"));
+        Task task = submit(0);
+        answer(0, "b1", "25");
+
+        for (int i = 0; i < TaskSupervisor.MAX_CONTINUATIONS; i++) {
+            attempt(0, "a1").listener.onLost();
+            settle();
+        }
+
+        assertThat(job.attempts()).contains("0 c1");
+        answer(0, "c1", "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    @Test
+    void quorum_undecided_waitsForNoCheckpointThatNobodyMayUse() throws IOException {
+        votes.update(0, history -> {
+            for (String run : List.of("1", "2", "3")) {
+                history.add(new VoteHistory.Outvoted(0, "c", List.of("a", "b"), false, run, "job"));
+            }
+        });
+        start(2, 0, null, false, "a1", "b1", "c1");
+        job.checkpointOwners.addAll(List.of("c", TaskCheckpoint.SHARED));
+        Task task = submit(0);
+        answer(0, "a1", "25");
+        answer(0, "b1", "26");
+        advance(0);
+
+        advance(30_000);
+
         assertThat(task.state()).contains("did not reach a quorum");
     }
 

@@ -86,6 +86,20 @@ class ResultReaderDeathTest {
     }
 
     @Test
+    void complete_timeLimit_advisesCheckpointsExceptForAResident() throws Exception {
+        ResultEntry died = died();
+        died.limit = "wall-time";
+        var call = new TaskFuture<Object>(() -> "local", Runnable::run);
+        call.setOfResident();
+        TaskFuture<Object> read = call.newScratchFuture();
+
+        reader.complete(read, died, false);
+
+        assertThat(read.failure()).hasMessage("the child died");
+        assertThat(causeAfter(died)).hasMessageContaining("JobSpace.checkpoint");
+    }
+
+    @Test
     void complete_deathOfWhichNothingIsKnown_hasAnEmptyCertificate() throws Exception {
         Throwable cause = causeAfter(ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.DIED));
         assertThat(cause)
