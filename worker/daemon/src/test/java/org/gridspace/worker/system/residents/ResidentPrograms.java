@@ -25,6 +25,9 @@ import org.gridspace.grid.Resident;
 final class ResidentPrograms {
     static final int UPDATES = 100_000;
 
+    /** Enough that the reads between two regular checks of the value exceed the heap of the master. */
+    private static final int LARGE_READS = 16_000;
+
     /** Set by the program, and used only by a method that the calls reach through the resident's value. */
     static double conductivity;
 
@@ -223,6 +226,15 @@ final class ResidentPrograms {
                             .descendants()
                             .filter(each -> each.info().command().orElse("").endsWith("java"))
                             .forEach(ProcessHandle::destroyForcibly);
+                }
+            }
+            Resident<long[]> unchanged = pool.resident(() -> new long[1]);
+            for (int i = 1; i <= LARGE_READS; i++) {
+                long[] terms = new long[2_000];
+                Arrays.fill(terms, Long.MAX_VALUE / i);
+                GridFuture<Long> first = unchanged.read(cells -> cells[0] + terms[0]);
+                if (i % 100 == 0 && first.join() != terms[0]) {
+                    throw new AssertionError("wrong result of read " + i);
                 }
             }
             System.out.println("sum " + total.read(cells -> cells[0]).join() + " " + pool.explain());

@@ -86,7 +86,7 @@ class ResidentsIT {
 
     private void startWorkers(int count, int heapMib) throws Exception {
         String policy = Files.readString(SourceCheckout.file("policy/worker.policy"))
-                .replaceFirst("\"memory\", \"\\w+\"", "\"memory\", \"" + heapMib + "m\"");
+                .replaceAll("\"memory\", \"\\w+\"", "\"memory\", \"" + heapMib + "m\"");
         testGrid.startWorkers(count, Files.writeString(folder.resolve("small.policy"), policy));
     }
 
@@ -359,7 +359,7 @@ class ResidentsIT {
     }
 
     @Test
-    void updates_moreThanTheMastersHeapCouldKeep_recoverFromSavedStates() throws Exception {
+    void calls_moreThanTheMastersHeapCouldKeep_recoverFromSavedStates() throws Exception {
         startWorkers(1, 64);
         String worker = Long.toString(testGrid.workers().getFirst().pid());
         Process master = TestGrid.command(List.of("-Xmx64m"), ResidentPrograms.class, testGrid.uri(SPACE), worker)
@@ -371,9 +371,19 @@ class ResidentsIT {
             assertThat(master.waitFor()).as(text).isZero();
             assertThat(text)
                     .contains("sum " + ResidentPrograms.UPDATES * (ResidentPrograms.UPDATES + 1L) / 2)
-                    .doesNotContain("recoveries 0");
+                    .doesNotContainPattern("resident 0:[^;]*recoveries 0")
+                    .contains("resident 0:");
         } finally {
             master.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void startWorkers_withASmallHeap_limitsTheOwnersTasksToo() throws Exception {
+        startWorkers(1, 64);
+        try (GridExecutor pool = grid.executor("heap")) {
+            assertThat(pool.submit(() -> Runtime.getRuntime().maxMemory()).join())
+                    .isLessThan(80L << 20);
         }
     }
 
