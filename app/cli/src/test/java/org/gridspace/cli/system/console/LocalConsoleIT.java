@@ -1,6 +1,7 @@
 package org.gridspace.cli.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -98,8 +99,9 @@ class LocalConsoleIT {
         console.awaitFirst("workers", first -> first.path("slots").asInt() > 0);
         List<ProcessHandle> processes = program.descendants();
 
-        console.post(
-                "/api/jobs/" + job.path("job").asText() + "/cancel", "{}"); // the program may end before it answers
+        String cancel = "/api/jobs/" + job.path("job").asText() + "/cancel";
+        Throwable lost = catchThrowable(() -> console.post(cancel, "{}")); // the program may end before it answers
+        assertThat(lost == null || lost instanceof IOException).as("%s", lost).isTrue();
 
         assertThat(program.awaitExit(PATIENCE)).as("%s", program.err()).isZero();
         assertThat(program.out()).containsExactly("cancelled", "closed");
