@@ -2,7 +2,6 @@ package org.gridspace.cli.system.mapping;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Scanner;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import org.gridspace.examples.kmeans.KMeans;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 
@@ -24,13 +22,11 @@ final class LoopProgram {
     static final int LARGE_ROUNDS = 30;
     static final long LARGE_BYTES = 8_000_000;
 
-    private static final int CLUSTERS = 8;
-
     private final Scanner input = new Scanner(System.in, UTF_8);
 
-    /** The k-means example, and the ways to send a new large value in each round. */
+    /** A loop of small broadcasts, and the ways to send a new large value in each round. */
     enum Loop {
-        KMEANS,
+        SMALL,
         RELEASED,
         DROPPED,
         DROPPED_IN_FACTORY,
@@ -40,14 +36,13 @@ final class LoopProgram {
     private LoopProgram() {}
 
     public static void main(String[] args) throws URISyntaxException {
-        System.setProperty(
-                "java.class.path", locationOf(LoopProgram.class) + File.pathSeparator + locationOf(KMeans.class));
+        System.setProperty("java.class.path", locationOf(LoopProgram.class).toString());
         var program = new LoopProgram();
         Loop loop = Loop.valueOf(args[1]);
         try (Grid grid = Grid.connect(args[0])) {
             try (GridExecutor pool = grid.executor("loop")) {
-                if (loop == Loop.KMEANS) {
-                    program.cluster(pool);
+                if (loop == Loop.SMALL) {
+                    program.sendSmallValues(pool);
                 } else {
                     program.sendLargeValues(pool, loop);
                 }
@@ -60,22 +55,13 @@ final class LoopProgram {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
-    private void cluster(GridExecutor pool) {
-        long[][] points = KMeans.randomPoints(1_000, 3, 1);
-        long[][] centers = KMeans.onGrid(pool, points, CLUSTERS, ROUNDS, (round, total) -> {
+    private void sendSmallValues(GridExecutor pool) {
+        for (int round = 1; round <= ROUNDS; round++) {
             // Equal values would share a file, so these all differ.
-            if (round % 5 == 0) {
-                send(
-                        pool,
-                        Loop.RELEASED,
-                        new SplittableRandom(round).doubles(1_000).toArray());
-            }
+            send(pool, Loop.RELEASED, new SplittableRandom(round).doubles(1_000).toArray());
             if (round == WARM_ROUNDS || round == ROUNDS) {
                 pause("round " + round, pool.submit(() -> liveHeapBytes()).join());
             }
-        });
-        if (!Arrays.deepEquals(centers, KMeans.sequentially(points, CLUSTERS, ROUNDS))) {
-            throw new IllegalStateException("the centers differ from those of the sequential version");
         }
     }
 

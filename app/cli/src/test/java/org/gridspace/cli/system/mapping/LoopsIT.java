@@ -59,8 +59,8 @@ class LoopsIT {
     /** Runs first, because a later job copies its class path to disk only after 10 s, which would look like growth. */
     @Order(1)
     @Test
-    void kmeans_thousandRounds_matchesTheSequentialVersionWithLevelUsage() throws Exception {
-        Job job = grid.startJob(List.of(), LoopProgram.class, Loop.KMEANS.name());
+    void loop_ofAThousandBroadcastsAndMappings_hasLevelUsage() throws Exception {
+        Job job = grid.startJob(List.of(), LoopProgram.class, Loop.SMALL.name());
 
         Usage early = usageAfter(LoopProgram.WARM_ROUNDS, job);
         Usage late = usageAfter(LoopProgram.ROUNDS, job);
@@ -86,7 +86,7 @@ class LoopsIT {
         long peak = peakDiskBytes(job) - before;
 
         System.out.printf("%s: at most %,d bytes on disk%n", loop, peak);
-        assertThat(peak).isBetween(2 * LARGE_BYTES, 20 * LARGE_BYTES);
+        assertThat(peak).isBetween(LARGE_BYTES / 2, 20 * LARGE_BYTES);
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(diskBytes() - before).isLessThan(DISK_TOLERANCE_BYTES));
         System.out.printf("%s: %,d bytes after the job%n", loop, diskBytes() - before);

@@ -35,7 +35,7 @@ final class ResourceUsage {
     /**
      * Returns the sizes of everything in a directory tree, and of the deleted files in it that a descendant of this
      * process holds open. A directory counts as an empty file, except for the 256 directories with names of two
-     * characters over which a host spreads its chunks.
+     * characters over which a host spreads its chunks. The hard links of a file share its size.
      */
     static LongSummaryStatistics fileSizes(Path folder) {
         LongStream deleted = ProcessHandle.current()
@@ -48,13 +48,21 @@ final class ResourceUsage {
 
     private static LongStream sizes(File file) {
         if (!file.isDirectory() || Files.isSymbolicLink(file.toPath())) {
-            return LongStream.of(file.length());
+            return LongStream.of(file.length() / links(file));
         }
         if (!file.canRead()) {
             file.setReadable(true); // only root can list a worker's inputs otherwise
         }
         LongStream own = file.getName().length() == 2 ? LongStream.empty() : LongStream.of(0);
         return LongStream.concat(own, children(file).flatMapToLong(ResourceUsage::sizes));
+    }
+
+    private static int links(File file) {
+        try {
+            return Math.max(1, (Integer) Files.getAttribute(file.toPath(), "unix:nlink"));
+        } catch (IOException e) {
+            return 1; // the file has just been deleted
+        }
     }
 
     private static Stream<File> children(File folder) {
