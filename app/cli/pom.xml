@@ -23,6 +23,7 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-examples</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-benchmarks</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-simulation</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-admin</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-web-ui</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-bom</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <!-- Shipped in lib for gridspace new; never loaded by the command itself. -->

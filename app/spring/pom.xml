@@ -15,6 +15,7 @@
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-admin</artifactId></dependency>
     <dependency>
       <groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId>
       <!-- Spring Boot reacts to Jackson, and only the tracker's HTTP pages need it. -->

@@ -19,6 +19,7 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-worker</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-admin</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-web-ui</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500-cert</artifactId></dependency>

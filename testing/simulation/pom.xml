@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-admin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

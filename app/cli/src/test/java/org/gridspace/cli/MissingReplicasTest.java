@@ -8,6 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.job.JobAdvisor;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.server.host.KnownHosts;
@@ -18,9 +21,6 @@ import org.gridspace.server.replication.Durability;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.webui.GridSpaceDirectory;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.JobAdvisor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +40,7 @@ class MissingReplicasTest {
     }
 
     private static List<String> problems(GridMonitor console) {
-        return console.view().problems().stream()
-                .map(GridOverview.Problem::says)
-                .toList();
+        return console.view().problems().stream().map(Finding::title).toList();
     }
 
     @Test

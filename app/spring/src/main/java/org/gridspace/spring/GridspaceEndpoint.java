@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.gridspace.client.account.Problem;
-import org.gridspace.client.account.QueueAccount;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.QueueAccount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.failure.GridException;
 import org.gridspace.insight.Answer;
@@ -63,7 +63,7 @@ final class GridspaceEndpoint {
     }
 
     record PlainProblem(String cause, String state, String level, String className, long entry) {
-        PlainProblem(Problem of) {
+        PlainProblem(Finding of) {
             this(of.cause(), of.state(), of.level(), of.className(), of.entry());
         }
     }
@@ -97,7 +97,7 @@ final class GridspaceEndpoint {
         boolean hasValues = settings.showValues().isShown(caller, settings.roles());
         return answer(client -> {
             SpaceReport report = SpaceReport.read(client);
-            List<Problem> problems = report.account().problems();
+            List<Finding> problems = report.account().problems();
             List<QueueAccount> queues = report.account().queues();
             return new Overview(
                     hasValues

@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.gridspace.admin.queue.QueueAccount;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
-import org.gridspace.client.account.QueueAccount;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** Registers the gauges of the connection, the queues and the schedules. They cost nothing between scrapes. Thread-safe. */

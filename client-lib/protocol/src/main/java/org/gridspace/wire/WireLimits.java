@@ -54,5 +54,8 @@ public final class WireLimits {
     /** Maximum length of a space's access rules, in characters. */
     public static final int ACCESS_CHARS = 256 << 10;
 
+    /** The time without a response after which a replica is reported as not responding. */
+    public static final long SILENT_REPLICA_MILLIS = 5_000;
+
     private WireLimits() {}
 }

@@ -9,6 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.grid.GridProblems;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.space.SpaceOverview;
+import org.gridspace.admin.space.SpaceReplicas;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.FoundMember;
@@ -27,12 +33,6 @@ import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.ReplicaSet;
 import org.gridspace.vocabulary.HostPort;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.GridProblems;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpaceOverview;
-import org.gridspace.webui.model.SpaceReplicas;
 import org.jspecify.annotations.Nullable;
 
 /** Finds spaces through the trackers of a grid. Thread-safe. */
@@ -189,7 +189,7 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
-    public List<GridOverview.Problem> problems() {
+    public List<Finding> problems() {
         return GridProblems.ofConsole(
                 discovery.lostTrackers().stream().map(String::valueOf).toList(),
                 discovery.identity().credentials());

@@ -3,12 +3,12 @@ package org.gridspace.webui;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.gridspace.admin.space.SpaceDirectory.Registration;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.server.host.KnownHosts;
-import org.gridspace.webui.model.SpaceDirectory.Registration;
 
 /** Limits the number of idle spaces to which the console connects, because every node has a space. Stateless. */
 final class SpaceSelection {

@@ -1,6 +1,6 @@
 /**
- * The web console, which shows spaces in a browser. This package locates the spaces, {@code model} collects their
- * state, {@code diagnosis} explains it in sentences, and {@code http} serves it.
+ * The web console, which shows spaces in a browser. This package locates the spaces, {@code org.gridspace.admin}
+ * collects and explains their state, and {@code http} serves it.
  */
 @NullMarked
 package org.gridspace.webui;

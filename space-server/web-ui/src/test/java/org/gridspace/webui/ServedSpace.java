@@ -2,12 +2,12 @@ package org.gridspace.webui;
 
 import java.io.IOException;
 import java.util.List;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.space.SpaceOverview;
+import org.gridspace.admin.space.SpaceReplicas;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.server.net.SpaceServer;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpaceOverview;
-import org.gridspace.webui.model.SpaceReplicas;
 
 /**
  * A space directory with a single test space and a simulated grid around it.

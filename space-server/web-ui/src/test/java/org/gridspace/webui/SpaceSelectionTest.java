@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.GridOverview;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.space.SpaceDirectory;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.SpaceDemand;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.SpaceDirectory;
 import org.junit.jupiter.api.Test;
 
 class SpaceSelectionTest {

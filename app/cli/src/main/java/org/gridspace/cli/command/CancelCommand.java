@@ -7,14 +7,14 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.job.JobCanceller;
+import org.gridspace.admin.job.JobInspector;
+import org.gridspace.admin.job.JobSummary;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.vocabulary.Timeout;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.JobCanceller;
-import org.gridspace.webui.model.JobInspector;
-import org.gridspace.webui.model.JobSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

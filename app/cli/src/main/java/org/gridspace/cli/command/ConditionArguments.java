@@ -3,8 +3,8 @@ package org.gridspace.cli.command;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.gridspace.admin.entry.EntryBrowser;
 import org.gridspace.codec.ConditionText;
-import org.gridspace.webui.model.EntryBrowser;
 
 /**
  * Command-line arguments that select entries by their fields, such as {@code state=open} or {@code amount>=int:100}.

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.gridspace.admin.entry.EntryBrowser.FieldCondition;
+import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.codec.FieldValueTextConverter;
@@ -18,8 +20,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.insight.Filter;
-import org.gridspace.webui.model.EntryBrowser.FieldCondition;
-import org.gridspace.webui.model.FieldEncoder;
 
 /**
  * Checks a command's conditions against the types and entries of a space, and encodes them. A condition that no version of

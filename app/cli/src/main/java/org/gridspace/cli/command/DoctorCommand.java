@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.gridspace.cli.doctor.Finding;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.cli.doctor.GridChecks;
 import org.gridspace.cli.doctor.MachineChecks;
 import org.gridspace.cli.outcome.CommandFailedException;
@@ -69,7 +69,7 @@ public final class DoctorCommand extends BaseCommand {
                 PolicyLocator.standard(), file -> new NodeSettingsFile(file, false, Map.of()), timeout, this::report);
         checkGrid(new GridChecks(timeout, this::report), trackers);
         long problems = findings.stream()
-                .filter(finding -> finding.status() == Finding.Status.PROBLEM)
+                .filter(finding -> finding.level().equals(Finding.BAD))
                 .count();
         if (output.json()) {
             Json.print(
@@ -99,7 +99,7 @@ public final class DoctorCommand extends BaseCommand {
     private void report(Finding finding) {
         findings.add(finding);
         if (!output.json()) {
-            print(finding.status().toString(), finding.check(), finding.message());
+            print(status(finding), finding.cause(), finding.title());
             if (!finding.remedy().isEmpty()) {
                 print("", "", "Remedy: " + finding.remedy());
             }
@@ -112,11 +112,20 @@ public final class DoctorCommand extends BaseCommand {
         out().flush();
     }
 
+    private static String status(Finding finding) {
+        return switch (finding.level()) {
+            case Finding.OK -> "ok";
+            case Finding.WARN -> "warning";
+            case Finding.BAD -> "problem";
+            default -> "skipped";
+        };
+    }
+
     private static Object json(Finding finding) {
         return Json.object(
-                "check", finding.check(),
-                "status", finding.status().toString(),
-                "message", finding.message(),
+                "check", finding.cause(),
+                "status", status(finding),
+                "message", finding.title(),
                 "remedy", finding.remedy());
     }
 }

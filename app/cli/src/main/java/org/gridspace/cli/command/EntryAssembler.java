@@ -11,6 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.gridspace.admin.field.FieldEncoder;
+import org.gridspace.admin.field.FieldValueFormat;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.JsonValues;
 import org.gridspace.codec.OpenClass;
@@ -19,8 +21,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.webui.diagnosis.FieldValueFormat;
-import org.gridspace.webui.model.FieldEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import org.gridspace.admin.field.FieldValueFormat;
 import org.gridspace.cli.output.Json;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
@@ -11,7 +12,6 @@ import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

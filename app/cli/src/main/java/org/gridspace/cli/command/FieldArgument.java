@@ -6,12 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.gridspace.admin.entry.EntryBrowser;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.webui.model.EntryBrowser;
 import org.jspecify.annotations.Nullable;
 
 /**

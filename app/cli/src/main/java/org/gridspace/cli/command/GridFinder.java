@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.gridspace.admin.job.JobAdvisor;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.discovery.NodeCard;
@@ -11,7 +12,6 @@ import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.local.registry.LocalGridRegistry;
-import org.gridspace.webui.model.JobAdvisor;
 import org.jspecify.annotations.Nullable;
 
 /**

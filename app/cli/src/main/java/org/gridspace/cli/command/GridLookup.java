@@ -2,12 +2,12 @@ package org.gridspace.cli.command;
 
 import java.io.IOException;
 import java.util.List;
+import org.gridspace.admin.space.SpaceDirectory;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceControl;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.jeri.SilenceLimit;
-import org.gridspace.webui.model.SpaceDirectory;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the spaces and workers of one grid for a command. Confined to one thread. */

@@ -11,6 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.gridspace.admin.entry.EntryHistory;
+import org.gridspace.admin.entry.StoryFormatter;
+import org.gridspace.admin.field.FieldValueFormat;
 import org.gridspace.cli.output.Json;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.common.Texts;
@@ -20,9 +23,6 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Story;
-import org.gridspace.webui.diagnosis.FieldValueFormat;
-import org.gridspace.webui.model.EntryHistory;
-import org.gridspace.webui.model.StoryFormatter;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the histories of entries as text or JSON, oldest entry first. */

@@ -1,10 +1,10 @@
 package org.gridspace.cli.command;
 
 import java.io.PrintWriter;
+import org.gridspace.admin.timeline.StackRequest;
 import org.gridspace.cli.output.Json;
 import org.gridspace.common.Texts;
 import org.gridspace.job.LogEntry;
-import org.gridspace.webui.timeline.StackRequest;
 import org.jspecify.annotations.Nullable;
 
 /**

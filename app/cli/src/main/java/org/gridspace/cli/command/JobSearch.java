@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.job.TimelineAdvisor;
+import org.gridspace.admin.timeline.ResidentList;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.failure.GridException;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.TimelineAdvisor;
-import org.gridspace.webui.timeline.ResidentList;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the jobs of several grids, and keeps the lookups of these grids open. Confined to one thread. */

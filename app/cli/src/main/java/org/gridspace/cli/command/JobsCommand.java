@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.job.JobCauses;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.job.TimelineAdvisor;
+import org.gridspace.admin.timeline.JobTimelines;
+import org.gridspace.admin.timeline.ResidentList;
+import org.gridspace.admin.timeline.WorkCounts;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.failure.GridUnavailable;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.JobVerdict;
-import org.gridspace.webui.model.TimelineAdvisor;
-import org.gridspace.webui.timeline.JobTimelines;
-import org.gridspace.webui.timeline.ResidentList;
-import org.gridspace.webui.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -117,11 +118,11 @@ public final class JobsCommand extends LookupCommand {
         }
         table(shown, jobs).print(out);
         for (JobSummary job : shown) {
-            JobVerdict verdict = job.verdict();
-            if (!job.state().equals(JobSummary.OVER) && !verdict.cause().equals(JobVerdict.RUNNING)) {
+            Finding verdict = job.verdict();
+            if (!job.state().equals(JobSummary.OVER) && !verdict.cause().equals(JobCauses.RUNNING)) {
                 out.println();
                 out.println(
-                        (jobs.shortId(job) + " " + job.name() + ": " + verdict.says() + " " + verdict.more()).strip());
+                        (jobs.shortId(job) + " " + job.name() + ": " + verdict.title() + " " + verdict.more()).strip());
             }
         }
         if (!failures.isEmpty()) {

@@ -7,12 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.cli.output.Json;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.JsonValues;
 import org.gridspace.codec.OpenClass;
 import org.gridspace.entry.EntryType;
-import org.gridspace.webui.model.FieldEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**

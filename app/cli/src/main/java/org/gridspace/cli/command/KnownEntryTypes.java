@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.TypeCount;
 import org.gridspace.insight.Filter;
-import org.gridspace.webui.model.FieldEncoder;
 
 /**
  * Holds the entry types that are defined in a space, including their superclasses. Validates the templates and entries

@@ -4,6 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.space.MemberDirectory;
+import org.gridspace.admin.space.SingleSpaceDirectory;
+import org.gridspace.admin.space.SpaceDirectory;
 import org.gridspace.client.HostCalls;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
@@ -18,10 +22,6 @@ import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.keys.Identity;
 import org.gridspace.local.registry.LocalGridRecord;
 import org.gridspace.local.registry.LocalGridRegistry;
-import org.gridspace.webui.SingleSpaceDirectory;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.MemberDirectory;
-import org.gridspace.webui.model.SpaceDirectory;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches a grid that one of this user's programs has started for itself, without a tracker. Immutable. */

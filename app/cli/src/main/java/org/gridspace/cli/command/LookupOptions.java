@@ -1,6 +1,6 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.webui.model.JobAdvisor;
+import org.gridspace.admin.job.JobAdvisor;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 

@@ -5,15 +5,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.QueueAccount;
+import org.gridspace.admin.queue.QueueSummary;
+import org.gridspace.admin.space.SpaceOverview;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.client.account.QueueAccount;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.DeathCertificate;
-import org.gridspace.webui.model.QueueSummary;
-import org.gridspace.webui.model.SpaceOverview;
 
 /** Prints the problems, queues and schedules of spaces, as the console's first page shows them. Stateless. */
 final class QueuePrinter {
@@ -55,8 +56,8 @@ final class QueuePrinter {
                 "STATE");
         var schedules = new Table("SPACE", "SCHEDULE", "TIMES", "NEXT");
         for (SpaceOverview space : spaces) {
-            List<SpaceOverview.Notice> findings = SpaceSample.findingsOf(space)
-                    .filter(each -> !each.to().equals("waits")) // the doubt about requests that are not analyzed yet
+            List<Finding> findings = SpaceSample.findingsOf(space)
+                    .filter(each -> !each.page().equals("waits")) // the doubt about requests that are not analyzed yet
                     .toList();
             if (spaces.size() > 1 && !findings.isEmpty()) {
                 out.println(Texts.cleaned(space.space(), DeathCertificate.MAX_LINE) + ":");

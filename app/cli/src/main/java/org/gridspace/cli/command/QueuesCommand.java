@@ -1,16 +1,17 @@
 package org.gridspace.cli.command;
 
 import java.util.List;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.ClaimLimit;
+import org.gridspace.admin.space.SpaceOverview;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
-import org.gridspace.client.account.ClaimLimit;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,8 +52,8 @@ public final class QueuesCommand extends LookupCommand {
                 QueuePrinter.print(spaces, out());
             }
             boolean allAnswer = spaces.stream()
-                    .allMatch(each -> each.awayMillis() == 0
-                            || each.alerts().stream().anyMatch(SpaceOverview.Alert::deniesAccess));
+                    .allMatch(each ->
+                            each.awayMillis() == 0 || each.alerts().stream().anyMatch(Finding::deniesAccess));
             return (allAnswer ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
         }
     }

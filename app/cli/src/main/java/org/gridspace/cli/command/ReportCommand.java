@@ -3,14 +3,14 @@ package org.gridspace.cli.command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.job.TimelineAdvisor;
+import org.gridspace.admin.timeline.JobFacts;
+import org.gridspace.admin.timeline.JobTimelines;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.TimelineAdvisor;
-import org.gridspace.webui.timeline.JobFacts;
-import org.gridspace.webui.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,7 +89,7 @@ public final class ReportCommand extends OneJobCommand {
         }
         TimelineAdvisor.statements(advised)
                 .forEach(advice ->
-                        out().println((advice.says() + " " + advice.evidence() + " " + advice.remedy()).strip()));
+                        out().println((advice.title() + " " + advice.evidence() + " " + advice.remedy()).strip()));
         out().println("wrote " + target);
     }
 }

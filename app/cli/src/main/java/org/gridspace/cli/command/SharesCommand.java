@@ -3,6 +3,8 @@ package org.gridspace.cli.command;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.job.OwnerUsageSummary;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
@@ -15,8 +17,6 @@ import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Owner;
 import org.gridspace.job.OwnerRecord;
 import org.gridspace.job.VoteHistoryFile;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.OwnerUsageSummary;
 import picocli.CommandLine.Command;
 
 /**

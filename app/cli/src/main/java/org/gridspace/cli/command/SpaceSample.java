@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.QueueSummary;
+import org.gridspace.admin.session.HoldingClient;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.space.SpaceOverview;
+import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.discovery.GridSearch;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.webui.model.HoldingClient;
-import org.gridspace.webui.model.QueueSummary;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpaceOverview;
-import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 
 /** Watches spaces for a second as the console does, and formats what the commands that show them have in common. Stateless. */
@@ -58,13 +59,13 @@ final class SpaceSample {
     }
 
     /** Returns the alerts, and then the doubts. */
-    static Stream<SpaceOverview.Notice> findingsOf(SpaceOverview overview) {
+    static Stream<Finding> findingsOf(SpaceOverview overview) {
         return Stream.concat(overview.alerts().stream(), overview.doubts().stream());
     }
 
-    static void printFindings(List<SpaceOverview.Notice> findings, PrintWriter out) {
+    static void printFindings(List<Finding> findings, PrintWriter out) {
         findings.forEach(alert -> {
-            String line = (alert.says() + " " + alert.more()).strip();
+            String line = (alert.title() + " " + alert.more()).strip();
             out.println(Texts.cleaned(line, line.length()));
         });
     }

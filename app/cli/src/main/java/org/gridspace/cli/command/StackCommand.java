@@ -1,11 +1,11 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.timeline.StackRequest;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.timeline.StackRequest;
 import picocli.CommandLine.Command;
 
 /** Implements {@code gridspace stack JOB}, which prints where the running tasks of a job are. */

@@ -2,12 +2,12 @@ package org.gridspace.cli.command;
 
 import java.io.PrintWriter;
 import java.util.List;
+import org.gridspace.admin.queue.QueueSummary;
+import org.gridspace.admin.space.SpaceOverview;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
 import org.gridspace.common.QuantityFormat;
-import org.gridspace.webui.model.QueueSummary;
-import org.gridspace.webui.model.SpaceOverview;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,14 +1,14 @@
 package org.gridspace.cli.command;
 
 import java.util.List;
+import org.gridspace.admin.entry.SpaceEditor;
+import org.gridspace.admin.space.SpacePoller;
+import org.gridspace.admin.wait.TransactionSummary;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
 import org.gridspace.common.QuantityFormat;
-import org.gridspace.webui.model.SpaceEditor;
-import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.webui.model.TransactionSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -2,6 +2,7 @@ package org.gridspace.cli.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.admin.entry.EntryBrowser;
 import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
@@ -10,7 +11,6 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Filter;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
-import org.gridspace.webui.model.EntryBrowser;
 import org.jspecify.annotations.Nullable;
 
 /**

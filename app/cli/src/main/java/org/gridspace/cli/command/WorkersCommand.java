@@ -2,14 +2,14 @@ package org.gridspace.cli.command;
 
 import java.time.Duration;
 import java.util.List;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.job.WorkerSummary;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
 import org.gridspace.job.OwnerRecord;
 import org.gridspace.job.VoteHistoryFile;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.WorkerSummary;
 import picocli.CommandLine.Command;
 
 /** Implements {@code gridspace workers}, which lists the workers of a grid. */

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.discovery.RemoteCheck;
 import org.gridspace.keys.CertificateRenewer;
 import org.gridspace.keys.MemberCredentials;
@@ -26,11 +27,11 @@ final class ClockCheck {
         long after = clock.millis();
         long seconds = Math.max(0, Math.max(before - theirs, theirs - after)) / 1_000;
         if (seconds < WARNING_SECONDS) {
-            return Finding.ok(NAME, "the clock agrees with that of " + other);
+            return Check.ok(NAME, "the clock agrees with that of " + other);
         }
         String found =
                 "the clock is " + seconds + " s " + (theirs < before ? "ahead of" : "behind") + " that of " + other;
-        return seconds < PROBLEM_SECONDS ? Finding.warning(NAME, found, REMEDY) : Finding.problem(NAME, found, REMEDY);
+        return seconds < PROBLEM_SECONDS ? Check.warning(NAME, found, REMEDY) : Check.problem(NAME, found, REMEDY);
     }
 
     /** Returns a problem if the member's certificate is not valid yet, or if its renewal is overdue. */
@@ -38,9 +39,9 @@ final class ClockCheck {
         Instant from = keys.certificate().getNotBefore().toInstant();
         String clock = "the clock shows " + keys.now().truncatedTo(ChronoUnit.SECONDS);
         return keys.now().isBefore(from)
-                ? Optional.of(Finding.problem(NAME, clock + ", but the certificate is valid from " + from, REMEDY))
+                ? Optional.of(Check.problem(NAME, clock + ", but the certificate is valid from " + from, REMEDY))
                 : keys.renewal()
                         .overdue()
-                        .map(what -> Finding.problem(NAME, what + "; " + clock, CertificateRenewer.REMEDY));
+                        .map(what -> Check.problem(NAME, what + "; " + clock, CertificateRenewer.REMEDY));
     }
 }

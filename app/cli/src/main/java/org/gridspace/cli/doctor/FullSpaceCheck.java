@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.space.CrowdedHeap;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.Identity;
-import org.gridspace.webui.diagnosis.CrowdedHeap;
 
 /** Finds the spaces that refuse writes, or soon will. It skips those that do not answer or may not be read. Stateless. */
 final class FullSpaceCheck {
@@ -40,10 +41,11 @@ final class FullSpaceCheck {
                     .join();
             return CrowdedHeap.shortageOf(figures)
                     .map(
-                            memory -> new Finding(
+                            memory -> Finding.of(
                                     NAME,
-                                    memory.isFull() ? Finding.Status.PROBLEM : Finding.Status.WARNING,
+                                    memory.isFull() ? Finding.BAD : Finding.WARN,
                                     "the space " + space.name() + " " + memory,
+                                    "",
                                     "take or remove entries, or restart its hosts with a larger heap (the node setting heap, or -Xmx)"));
         } catch (IOException e) {
             throw new CompletionException(e);

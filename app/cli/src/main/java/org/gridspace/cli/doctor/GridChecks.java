@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.DefaultAddress;
@@ -62,7 +63,7 @@ public final class GridChecks {
 
     /** Reports why this machine may not use a grid, and checks whether it could reach the given trackers. */
     public void runWithoutAccess(String reason, List<TrackerAddress> trackers) {
-        report.accept(Finding.problem(GRID, reason, "correct the address or the credentials; " + JOIN));
+        report.accept(Check.problem(GRID, reason, "correct the address or the credentials; " + JOIN));
         OutboundCheck.of(trackerPorts(trackers).toList(), timeout).forEach(report);
     }
 
@@ -124,31 +125,31 @@ public final class GridChecks {
 
     private void checkTrackers(GridNetwork network, List<TrackerListing> listings, int members, boolean isPortOpen) {
         Optional<String> refusal = network.gossip().refusal();
-        refusal.ifPresent(why -> report.accept(Finding.problem(
+        refusal.ifPresent(why -> report.accept(Check.problem(
                 GRID, why, "check the clocks, and this machine's state in `gridspace keys list`; " + JOIN)));
         for (TrackerListing listing : listings) {
             String tracker = "the tracker at " + listing.tracker();
             report.accept(
                     listing.answers()
-                            ? Finding.ok(
+                            ? Check.ok(
                                     GRID,
                                     tracker + " lists " + listing.members().size() + " members")
-                            : Finding.problem(
+                            : Check.problem(
                                     GRID, tracker + " does not answer lookups at " + listing.lookup(), STALLED));
         }
         if (!listings.isEmpty() || refusal.isPresent()) {
             return;
         } else if (!network.trackers().isEmpty()) {
-            report.accept(Finding.problem(
-                    GRID, "no tracker answers at " + network.trackers(), isPortOpen ? STALLED : ABSENT));
+            report.accept(
+                    Check.problem(GRID, "no tracker answers at " + network.trackers(), isPortOpen ? STALLED : ABSENT));
         } else if (members > 0) {
-            report.accept(Finding.ok(GRID, "no tracker is configured; " + members + " members are known by gossip"));
+            report.accept(Check.ok(GRID, "no tracker is configured; " + members + " members are known by gossip"));
         } else if (!network.gossip().peers().isEmpty()) {
-            report.accept(Finding.problem(
+            report.accept(Check.problem(
                     GRID, "no member answers at " + network.gossip().peers(), "check the address and its firewall"));
         } else {
             report.accept(
-                    Finding.skipped(GRID, "no tracker is configured or found", JOIN + "; `Grid.local` needs no grid"));
+                    Check.skipped(GRID, "no tracker is configured or found", JOIN + "; `Grid.local` needs no grid"));
         }
     }
 
@@ -161,8 +162,8 @@ public final class GridChecks {
                 .filter(port -> !isFree(address, port))
                 .toList();
         return taken.isEmpty()
-                ? Finding.ok("ports", "the default ports are free")
-                : Finding.warning(
+                ? Check.ok("ports", "the default ports are free")
+                : Check.warning(
                         "ports",
                         "another process uses the TCP ports " + taken,
                         "find it with `ss -ltnp`; a tracker needs its port, and other services use a spare one");
@@ -205,11 +206,11 @@ public final class GridChecks {
             }
         }
         String why = others.isEmpty() ? "no tracker or node on another machine offers" : "no other machine answered";
-        report.accept(Finding.skipped(
+        report.accept(Check.skipped(
                 InboundCheck.NAME,
                 why + " the check of incoming connections",
                 "to check this machine's ports, run `gridspace doctor` on another machine of the grid"));
-        report.accept(Finding.skipped(
+        report.accept(Check.skipped(
                 ClockCheck.NAME,
                 "the clock shows " + Clock.systemUTC().instant().truncatedTo(ChronoUnit.SECONDS)
                         + ", and was not compared",

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.discovery.RemoteCheck;
 import org.gridspace.keys.ServicePort;
 import org.gridspace.keys.Sockets;
@@ -32,11 +33,11 @@ final class InboundCheck {
             String found = other + " sees this machine as " + source + ", behind NAT";
             return List.of(
                     own.stream().anyMatch(MemberPort::isNeeded)
-                            ? Finding.problem(
+                            ? Check.problem(
                                     NAME,
                                     found + ", but this machine publishes its private address",
                                     "use a relay (the node setting `relay`), or serve from a reachable machine")
-                            : Finding.ok(NAME, found + "; nothing here needs incoming connections"));
+                            : Check.ok(NAME, found + "; nothing here needs incoming connections"));
         } else if (own.isEmpty()) {
             return defaultPorts(check, other, source);
         }
@@ -46,7 +47,7 @@ final class InboundCheck {
                 .filter(port -> seen.add(port.place().port()))
                 .toList();
         if (ports.isEmpty()) {
-            return List.of(Finding.warning(
+            return List.of(Check.warning(
                     NAME,
                     "the services listen on " + own.get(0).place().host() + ", but " + other + " sees this machine as "
                             + source + ", so their ports were not checked",
@@ -95,14 +96,14 @@ final class InboundCheck {
     private static Finding blocked(String other, MemberPort port, boolean serves) {
         String found = other + " cannot connect to " + port.place() + " (" + port.purpose() + ")";
         if (port.isForUploads()) {
-            return Finding.warning(
+            return Check.warning(
                     NAME,
                     found + "; this only costs speed, because they download from the hosts instead",
                     port.opening() + ", or set `upload = none`");
         }
         return serves
-                ? Finding.problem(NAME, found, port.opening())
-                : Finding.warning(NAME, found, port.opening() + "; workers and programs also work without it");
+                ? Check.problem(NAME, found, port.opening())
+                : Check.warning(NAME, found, port.opening() + "; workers and programs also work without it");
     }
 
     /** A blocked port is a problem only if the machine {@code serves} a tracker or a space. */
@@ -124,7 +125,7 @@ final class InboundCheck {
             }
         }
         if (!open.isEmpty()) {
-            findings.add(Finding.ok(NAME, other + " reaches this machine on TCP " + OutboundCheck.list(open)));
+            findings.add(Check.ok(NAME, other + " reaches this machine on TCP " + OutboundCheck.list(open)));
         }
         return findings;
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.cli.node.Node;
 import org.gridspace.cli.node.NodeAdminChannel;
 import org.gridspace.cli.node.NodeFiles;
@@ -55,8 +56,8 @@ public final class MachineChecks {
     private static Finding java() {
         String found = "Java " + Runtime.version() + " in " + System.getProperty("java.home");
         return ModuleLayer.boot().findModule("jdk.compiler").isPresent()
-                ? Finding.ok("java", found)
-                : Finding.warning(
+                ? Check.ok("java", found)
+                : Check.warning(
                         "java",
                         found + " has no compiler, so `gridspace run` cannot run source files",
                         "install a JDK, and set JAVA_HOME");
@@ -70,7 +71,7 @@ public final class MachineChecks {
                 .orElse(directory);
         String elsewhere = elsewhere(setting);
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            return Finding.problem(
+            return Check.problem(
                     "disk",
                     "cannot create files in " + directory,
                     "make " + existing + " a directory that this user may write to" + elsewhere);
@@ -78,7 +79,7 @@ public final class MachineChecks {
         try {
             return freeSpace(directory, Os.usableBytes(existing) >> 20, elsewhere);
         } catch (IOException e) {
-            return Finding.problem("disk", FailureReport.of(e).line(), "repair the file system" + elsewhere);
+            return Check.problem("disk", FailureReport.of(e).line(), "repair the file system" + elsewhere);
         }
     }
 
@@ -90,15 +91,15 @@ public final class MachineChecks {
         String found = directory + " has " + freeMib + " MiB free";
         String remedy = "free at least " + LOW_FREE_MIB + " MiB on that disk" + alternative;
         if (freeMib < MIN_FREE_MIB) {
-            return Finding.problem("disk", found, remedy);
+            return Check.problem("disk", found, remedy);
         }
-        return freeMib < LOW_FREE_MIB ? Finding.warning("disk", found, remedy) : Finding.ok("disk", found);
+        return freeMib < LOW_FREE_MIB ? Check.warning("disk", found, remedy) : Check.ok("disk", found);
     }
 
     private static Finding address() {
         return DefaultAddress.find()
-                .map(address -> Finding.ok("address", "this machine's default address is " + address))
-                .orElseGet(() -> Finding.warning(
+                .map(address -> Check.ok("address", "this machine's default address is " + address))
+                .orElseGet(() -> Check.warning(
                         "address",
                         "this machine has no network address, so it can run only a grid of its own",
                         "connect the machine to a network"));
@@ -109,7 +110,7 @@ public final class MachineChecks {
             Function<Path, Node.Settings> settings, Duration timeout, Consumer<Finding> report) {
         Optional<NodeFiles> files = NodeCard.running().stream().findFirst().map(NodeFiles::new);
         if (files.isEmpty()) {
-            report.accept(Finding.skipped("node", "no node is running", "to start one, run `gridspace node`"));
+            report.accept(Check.skipped("node", "no node is running", "to start one, run `gridspace node`"));
             for (Path home : NodeCard.homes()) {
                 NodeDataCheck.ofSettings(settings.apply(new NodeFiles(home).settings()), isOwn(home))
                         .ifPresent(report);
@@ -129,12 +130,12 @@ public final class MachineChecks {
             }
             return nodes.get(0);
         } catch (AccessDeniedException e) {
-            report.accept(Finding.warning(
+            report.accept(Check.warning(
                     "node",
                     "this user may not ask the node in " + files.get().home() + " for its status",
                     "run `sudo adduser $USER gridspace`, and log in again"));
         } catch (IOException e) {
-            report.accept(Finding.problem(
+            report.accept(Check.problem(
                     "node", "the node does not respond: " + e.getMessage(), "restart the node, and " + log));
         }
         return Map.of();
@@ -148,29 +149,29 @@ public final class MachineChecks {
         String remedy = "fix any problem with the ports below; otherwise check the settings " + node.get("settings")
                 + " and the log " + node.get("log");
         if (!node.containsKey("pid")) {
-            return List.of(Finding.problem("node", "the node of an additional grid does not respond", remedy));
+            return List.of(Check.problem("node", "the node of an additional grid does not respond", remedy));
         } else if (node.containsKey("problems")) {
             return node.get("problems")
                     .lines()
-                    .map(problem -> Finding.problem("node", problem, remedy))
+                    .map(problem -> Check.problem("node", problem, remedy))
                     .toList();
         }
         String found = node.get("name") + " is " + node.get("state") + " at " + node.get("address");
         String worker = node.getOrDefault("worker", "");
         return List.of(
                 worker.startsWith("not accepting")
-                        ? Finding.warning(
+                        ? Check.warning(
                                 "node",
                                 found + ", but its worker is " + worker,
                                 "remove that cause if the worker should run tasks; `gridspace node resume` ends a pause")
-                        : Finding.ok("node", found));
+                        : Check.ok("node", found));
     }
 
     private static Finding sandbox(Path policy) {
         try (Sandbox sandbox = Sandbox.open(new SandboxConfig(policy, null, 1))) {
             return sandbox(sandbox.level().toString(), String.join("; ", sandbox.missing()));
         } catch (PolicyProblem | IOException | RuntimeException e) {
-            return Finding.problem(
+            return Check.problem(
                     "sandbox",
                     "this machine cannot run tasks: " + FailureReport.of(e).line(),
                     "remove that cause; docs/operations/sandbox.md lists what a sandbox needs");
@@ -179,12 +180,12 @@ public final class MachineChecks {
 
     static Finding sandbox(String level, String missing) {
         if (!level.equals(SandboxLevel.FULL.toString())) {
-            return Finding.warning(
+            return Check.warning(
                     "sandbox",
                     "tasks run at level " + level + ", at which a worker by default refuses other owners' tasks",
                     missing);
         }
         String found = "tasks run at level " + level;
-        return missing.isEmpty() ? Finding.ok("sandbox", found) : Finding.warning("sandbox", found, missing);
+        return missing.isEmpty() ? Check.ok("sandbox", found) : Check.warning("sandbox", found, missing);
     }
 }

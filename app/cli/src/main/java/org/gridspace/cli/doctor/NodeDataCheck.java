@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.cli.node.Node;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.FailureReport;
@@ -28,7 +29,7 @@ final class NodeDataCheck {
             return MachineChecks.freeSpace(
                     directory, Os.usableBytes(directory) >> 20, MachineChecks.elsewhere(SETTING));
         } catch (IOException e) {
-            return Finding.skipped(
+            return Check.skipped(
                     "disk",
                     "cannot examine the node's data directory " + directory + ": "
                             + FailureReport.of(e).line(),
@@ -44,7 +45,7 @@ final class NodeDataCheck {
         try {
             return settings.read().dataDirectory().map(directory -> of(directory, isOwn));
         } catch (CommandFailedException | IOException e) {
-            return Optional.of(Finding.warning(
+            return Optional.of(Check.warning(
                     "node",
                     "cannot use the node's settings: " + FailureReport.of(e).line(),
                     "correct " + settings.file()));

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.discovery.PortProbe;
 import org.gridspace.vocabulary.HostPort;
 
@@ -38,9 +39,9 @@ final class OutboundCheck {
             }
         }
         open.forEach((host, numbers) ->
-                findings.add(Finding.ok(NAME, "this machine reaches " + host + " on TCP " + list(numbers))));
+                findings.add(Check.ok(NAME, "this machine reaches " + host + " on TCP " + list(numbers))));
         if (distinct.size() > ports.size()) {
-            findings.add(Finding.skipped(NAME, (distinct.size() - ports.size()) + " more ports were not checked", ""));
+            findings.add(Check.skipped(NAME, (distinct.size() - ports.size()) + " more ports were not checked", ""));
         }
         return findings;
     }
@@ -53,18 +54,18 @@ final class OutboundCheck {
         String what = port.place() + " (" + port.purpose() + ")";
         String host = port.place().host();
         if (outcome == PortProbe.REFUSED) {
-            return Finding.problem(
+            return Check.problem(
                     NAME,
                     what + " refuses connections",
                     "check the address, and that the service runs on " + host + " (`gridspace node status` there)"
                             + (MemberPort.isLocal(host) ? "" : "; if it does, " + port.opening()));
         } else if (outcome == PortProbe.SILENT) {
-            return Finding.problem(
+            return Check.problem(
                     NAME,
                     what + " does not respond",
                     "if " + host + " is running, " + port.opening() + "; a firewall on the way may also block it");
         }
-        return Finding.problem(
+        return Check.problem(
                 NAME,
                 what + " is unreachable",
                 "check the address, this machine's network and DNS, and that " + host + " is running; if it is, "

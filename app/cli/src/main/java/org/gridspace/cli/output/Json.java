@@ -1,7 +1,6 @@
 package org.gridspace.cli.output;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -9,11 +8,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.gridspace.webui.json.AdminJson;
 import org.jspecify.annotations.Nullable;
 
 /** Prints command results as JSON, one line per result. */
 public final class Json {
-    private static final ObjectWriter WRITER = new ObjectMapper().writer();
+    private static final ObjectWriter WRITER = AdminJson.mapper().writer();
     private static final Pattern UNSAFE = Pattern.compile("[[^\\x00-~]&&[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]]");
 
     private Json() {}

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.UUID;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.job.JobCauses;
+import org.gridspace.admin.job.JobInspector;
+import org.gridspace.admin.job.JobSummary;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.webui.model.JobInspector;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.JobVerdict;
 import org.junit.jupiter.api.Test;
 
 class JobListingTest {
@@ -38,7 +39,7 @@ class JobListingTest {
                 -1,
                 -1,
                 -1,
-                new JobVerdict(JobVerdict.RUNNING, "ok", "", "", ""),
+                Finding.sanitized(JobCauses.RUNNING, "ok", "", "", ""),
                 List.of());
     }
 

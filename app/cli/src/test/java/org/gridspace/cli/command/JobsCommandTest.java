@@ -6,10 +6,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.UUID;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.JobVerdict;
-import org.gridspace.webui.timeline.ResidentList;
-import org.gridspace.webui.timeline.WorkCounts;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.job.JobCauses;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.timeline.ResidentList;
+import org.gridspace.admin.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class JobsCommandTest {
     /** Returns the cells from DONE on, for a job of 576 tasks. */
     private static List<String> row(
             String state, int returned, int running, int cancelled, @Nullable WorkCounts elements) {
-        var verdict = new JobVerdict(JobVerdict.RUNNING, "ok", "", "", "");
+        var verdict = Finding.sanitized(JobCauses.RUNNING, "ok", "", "", "");
         List<JobSummary> jobs = List.of(new JobSummary(
                 UUID.randomUUID(),
                 "job",

@@ -1,9 +1,9 @@
 package org.gridspace.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.gridspace.cli.doctor.Finding.Status.OK;
-import static org.gridspace.cli.doctor.Finding.Status.PROBLEM;
-import static org.gridspace.cli.doctor.Finding.Status.WARNING;
+import static org.gridspace.admin.finding.Finding.BAD;
+import static org.gridspace.admin.finding.Finding.OK;
+import static org.gridspace.admin.finding.Finding.WARN;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
@@ -70,23 +71,23 @@ class ChecksTest {
     }
 
     private List<Finding> problems() {
-        return findings.stream().filter(finding -> finding.status() == PROBLEM).toList();
+        return findings.stream().filter(finding -> finding.level() == BAD).toList();
     }
 
     @Test
     void clock_isJudgedByItsDistanceFromTheOther() throws Exception {
-        assertThat(clockAt(2).status()).isEqualTo(OK);
-        assertThat(clockAt(60).status()).isEqualTo(WARNING);
-        assertThat(clockAt(-3_600).status()).isEqualTo(PROBLEM);
-        assertThat(clockAt(-3_600).message()).contains("3600 s behind", "first");
+        assertThat(clockAt(2).level()).isEqualTo(OK);
+        assertThat(clockAt(60).level()).isEqualTo(WARN);
+        assertThat(clockAt(-3_600).level()).isEqualTo(BAD);
+        assertThat(clockAt(-3_600).title()).contains("3600 s behind", "first");
     }
 
     @Test
     void dataDirectory_ofAnotherUsersNode_isOnlyMeasured(@TempDir Path folder) throws Exception {
         Path hidden = Files.createFile(folder.resolve("file")).resolve("data");
 
-        assertThat(NodeDataCheck.of(folder, false).message()).contains(folder.toString(), "MiB free");
-        assertThat(NodeDataCheck.of(hidden, false).status()).isEqualTo(Finding.Status.SKIPPED);
+        assertThat(NodeDataCheck.of(folder, false).title()).contains(folder.toString(), "MiB free");
+        assertThat(NodeDataCheck.of(hidden, false).level()).isEqualTo(Finding.UNCERTAIN);
         assertThat(NodeDataCheck.of(hidden, true).remedy()).contains("'data'");
     }
 
@@ -94,18 +95,18 @@ class ChecksTest {
     void disk_fullOrUnusable_isAProblem(@TempDir Path folder) throws Exception {
         Path file = Files.createFile(folder.resolve("file"));
 
-        assertThat(MachineChecks.disk(file.resolve("cache"), "set X").status()).isEqualTo(PROBLEM);
-        assertThat(MachineChecks.disk(folder.resolve("not/yet"), "set X").message())
+        assertThat(MachineChecks.disk(file.resolve("cache"), "set X").level()).isEqualTo(BAD);
+        assertThat(MachineChecks.disk(folder.resolve("not/yet"), "set X").title())
                 .contains("MiB free");
-        assertThat(MachineChecks.freeSpace(folder, 20, "").status()).isEqualTo(PROBLEM);
-        assertThat(MachineChecks.freeSpace(folder, 20_000, "").status()).isEqualTo(OK);
+        assertThat(MachineChecks.freeSpace(folder, 20, "").level()).isEqualTo(BAD);
+        assertThat(MachineChecks.freeSpace(folder, 20_000, "").level()).isEqualTo(OK);
     }
 
     @Test
     void sandbox_belowFull_namesWhatIsMissing() {
         assertThat(MachineChecks.sandbox("process", "install bubblewrap"))
-                .extracting(Finding::status, Finding::remedy)
-                .containsExactly(WARNING, "install bubblewrap");
+                .extracting(Finding::level, Finding::remedy)
+                .containsExactly(WARN, "install bubblewrap");
     }
 
     @Test
@@ -113,11 +114,11 @@ class ChecksTest {
         var other = new OtherMachine(HERE, 4170);
         List<Finding> host = InboundCheck.of(other, "first", ports(MemberInfo.SPACE));
 
-        assertThat(host).extracting(Finding::status).containsExactly(PROBLEM, OK);
+        assertThat(host).extracting(Finding::level).containsExactly(BAD, OK);
         assertThat(host.get(0).remedy()).contains("port 4170");
         assertThat(InboundCheck.of(other, "first", ports(MemberInfo.WORKER)))
-                .extracting(Finding::status)
-                .containsExactly(WARNING);
+                .extracting(Finding::level)
+                .containsExactly(WARN);
     }
 
     @Test
@@ -126,14 +127,14 @@ class ChecksTest {
         List<MemberPort> ports = new ArrayList<>(ports(MemberInfo.SPACE));
         ports.addAll(MemberPort.of(member(MemberInfo.WORKER, 1, Map.of("upload", "none"))));
         assertThat(InboundCheck.of(other, "first", ports))
-                .extracting(Finding::status)
+                .extracting(Finding::level)
                 .containsExactly(OK);
 
         ports.addAll(MemberPort.of(member(MemberInfo.WORKER, 1, Map.of("upload", "lan"))));
         List<Finding> found = InboundCheck.of(other, "first", ports);
 
-        assertThat(found).extracting(Finding::status).containsExactly(WARNING, OK);
-        assertThat(found.get(0).message()).contains(":" + ServicePort.CHUNKS.number(), "only costs speed");
+        assertThat(found).extracting(Finding::level).containsExactly(WARN, OK);
+        assertThat(found.get(0).title()).contains(":" + ServicePort.CHUNKS.number(), "only costs speed");
     }
 
     @Test
@@ -146,10 +147,10 @@ class ChecksTest {
                 .toList();
 
         assertThat(InboundCheck.of(other, "first", ports(MemberInfo.SPACE)))
-                .extracting(Finding::status)
-                .containsExactly(PROBLEM);
+                .extracting(Finding::level)
+                .containsExactly(BAD);
         assertThat(InboundCheck.of(other, "first", relayed))
-                .extracting(Finding::status)
+                .extracting(Finding::level)
                 .containsExactly(OK);
     }
 
@@ -167,7 +168,7 @@ class ChecksTest {
         }
 
         assertThat(problems()).hasSize(1);
-        assertThat(problems().get(0).message()).contains(":" + closed, "the space render", "refuses");
+        assertThat(problems().get(0).title()).contains(":" + closed, "the space render", "refuses");
     }
 
     @Test
@@ -189,7 +190,7 @@ class ChecksTest {
         new GridChecks(PATIENT, findings::add)
                 .run(GridNetwork.loopback(Identity.ANONYMOUS, tracker).withPeers(List.of()));
 
-        assertThat(problems()).extracting(Finding::check).containsExactly("grid", "outbound");
-        assertThat(problems()).allMatch(problem -> problem.message().contains(tracker.toString()));
+        assertThat(problems()).extracting(Finding::cause).containsExactly("grid", "outbound");
+        assertThat(problems()).allMatch(problem -> problem.title().contains(tracker.toString()));
     }
 }

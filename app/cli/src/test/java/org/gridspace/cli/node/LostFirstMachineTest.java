@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.gridspace.cli.doctor.Finding;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.GridOverview;
+import org.gridspace.admin.job.JobAdvisor;
 import org.gridspace.cli.doctor.GridChecks;
 import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.GridMember;
@@ -33,9 +36,6 @@ import org.gridspace.tracker.TrackerServer;
 import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.vocabulary.HostPort;
 import org.gridspace.webui.GridSpaceDirectory;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.JobAdvisor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,7 +124,7 @@ class LostFirstMachineTest {
     }
 
     private static List<String> problems(GridOverview view) {
-        return view.problems().stream().map(GridOverview.Problem::says).toList();
+        return view.problems().stream().map(Finding::title).toList();
     }
 
     @Test
@@ -172,7 +172,7 @@ class LostFirstMachineTest {
         new GridChecks(Duration.ofMillis(200), findings::add).run(network);
         GridMonitor console = console(network);
 
-        assertThat(findings).anyMatch(finding -> finding.message().contains(OVERDUE));
+        assertThat(findings).anyMatch(finding -> finding.title().contains(OVERDUE));
         assertThat(status(node(settings()), "problems")).contains(OVERDUE, "expires at", "tracker reachable");
         await().atMost(PATIENCE).until(() -> problems(console.view()).toString().contains(OVERDUE));
     }

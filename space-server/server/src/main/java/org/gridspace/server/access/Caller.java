@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import net.jini.core.entry.Entry;
+import org.gridspace.access.Right;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.job.JobEntry;

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import org.gridspace.access.Right;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Request;

@@ -3,6 +3,7 @@ package org.gridspace.server.access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.gridspace.access.Right;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.SessionView.DefinedType;

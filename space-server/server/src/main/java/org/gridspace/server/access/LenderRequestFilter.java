@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.gridspace.access.Right;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.server.engine.SessionView;

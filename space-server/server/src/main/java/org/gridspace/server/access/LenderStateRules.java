@@ -3,6 +3,8 @@ package org.gridspace.server.access;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.access.ResourceLimit;
+import org.gridspace.access.Right;
 import org.gridspace.entry.EntryType;
 import org.gridspace.job.JobEntry;
 import org.gridspace.server.engine.SessionView;

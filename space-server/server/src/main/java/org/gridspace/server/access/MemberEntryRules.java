@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
+import org.gridspace.access.Right;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.ElementCountEntry;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.gridspace.access.Right;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.EntryRules.Use;

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.gridspace.access.Right;
 import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EventKind;

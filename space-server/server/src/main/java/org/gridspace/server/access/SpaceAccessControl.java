@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.access.AccessRules;
+import org.gridspace.access.ResourceLimit;
+import org.gridspace.access.Right;
 import org.gridspace.keys.Member;
 import org.jspecify.annotations.Nullable;
 

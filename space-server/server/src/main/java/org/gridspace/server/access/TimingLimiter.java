@@ -3,6 +3,7 @@ package org.gridspace.server.access;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.gridspace.access.Right;
 import org.gridspace.job.TimingEntry;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.vocabulary.Refusal;

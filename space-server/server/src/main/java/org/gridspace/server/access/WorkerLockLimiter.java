@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.gridspace.access.Right;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.vocabulary.Refusal;
 

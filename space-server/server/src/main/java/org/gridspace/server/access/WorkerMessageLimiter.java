@@ -2,6 +2,7 @@ package org.gridspace.server.access;
 
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import org.gridspace.access.ResourceLimit;
 import org.gridspace.vocabulary.Refusal;
 
 /**

@@ -1,8 +1,8 @@
 package org.gridspace.server.net;
 
 import java.time.Duration;
+import org.gridspace.access.ResourceLimit;
 import org.gridspace.keys.Member;
-import org.gridspace.server.access.ResourceLimit;
 
 /**
  * The connection limits of a space server.

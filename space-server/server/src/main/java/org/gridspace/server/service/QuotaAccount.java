@@ -1,9 +1,9 @@
 package org.gridspace.server.service;
 
 import java.util.function.LongSupplier;
+import org.gridspace.access.ResourceLimit;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.MemberSessionIds;
-import org.gridspace.server.access.ResourceLimit;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;

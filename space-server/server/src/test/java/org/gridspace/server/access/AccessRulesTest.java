@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Set;
+import org.gridspace.access.AccessRules;
+import org.gridspace.access.ResourceLimit;
+import org.gridspace.access.Right;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
 import org.gridspace.wire.Request;

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import org.gridspace.access.AccessRules;
+import org.gridspace.access.Right;
 import org.gridspace.client.Claim;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;

@@ -6,6 +6,7 @@ import static org.gridspace.server.access.RawSession.LONG;
 import java.util.Collections;
 import java.util.List;
 import net.jini.core.entry.Entry;
+import org.gridspace.access.AccessRules;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;

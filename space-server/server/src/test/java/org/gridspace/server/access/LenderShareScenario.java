@@ -2,6 +2,8 @@ package org.gridspace.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gridspace.access.AccessRules;
+import org.gridspace.access.ResourceLimit;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.keys.Role;

@@ -2,6 +2,8 @@ package org.gridspace.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gridspace.access.AccessRules;
+import org.gridspace.access.ResourceLimit;
 import org.junit.jupiter.api.Test;
 
 /** Tests the size of a lender's default share, and fills a small one. {@link LenderShareIT} fills the default share. */

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongFunction;
+import org.gridspace.access.AccessRules;
 import org.gridspace.entry.EntryType;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.keys.Role;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.gridspace.access.AccessRules;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.keys.MemberCredentials;

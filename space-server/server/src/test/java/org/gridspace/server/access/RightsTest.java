@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.transaction.TransactionFactory;
+import org.gridspace.access.Right;
 import org.gridspace.client.HeapCalls;
 import org.gridspace.client.Held;
 import org.gridspace.client.RemoteSpace;

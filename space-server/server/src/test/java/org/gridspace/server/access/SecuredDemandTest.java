@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import org.gridspace.access.ResourceLimit;
 import org.gridspace.discovery.SpaceDemand;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gridspace.client.account.Problem;
-import org.gridspace.client.account.SpaceAccount;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
@@ -197,9 +195,16 @@ class FullSpaceTest {
         assertThat(take(0, 0)).isInstanceOf(Reply.NothingFound.class);
     }
 
-    private List<Problem> problems() throws Exception {
-        Reply.Told told = (Reply.Told) ask(new Request.Ask(++sequence, new Question.Accounts()));
-        return SpaceAccount.of("shop", (Answer.Accounts) told.answer()).problems();
+    private Answer.Accounts accounts() throws Exception {
+        return (Answer.Accounts) answerTo(new Question.Accounts());
+    }
+
+    private void assertShortage(boolean refusesResults, boolean isOfDisk, String state) throws Exception {
+        assertThat(accounts().shortage())
+                .returns(true, Answer.Shortage::refusesWrites)
+                .returns(refusesResults, Answer.Shortage::refusesResults)
+                .returns(isOfDisk, Answer.Shortage::isOfDisk)
+                .satisfies(shortage -> assertThat(shortage.state()).contains(state));
     }
 
     @Test
@@ -207,15 +212,16 @@ class FullSpaceTest {
         while (write(0, 10_000) instanceof Reply.Written) {
             heap.isFilledWith(10_200);
         }
-        assertThat(problems()).singleElement().asString().contains("refuses writes; Blob", "heap", "-Xmx");
+        assertShortage(false, false, "");
+        assertThat(accounts().largestClass()).endsWith("Blob");
 
         take(0, 0);
-        assertThat(problems()).hasSize(1);
+        assertShortage(false, false, "");
 
         while (take(0, 0) instanceof Reply.Found) {
             heap.isFilledWith(-10_200);
         }
-        assertThat(problems()).isEmpty();
+        assertThat(accounts().shortage().refusesWrites()).isFalse();
     }
 
     @Test
@@ -224,7 +230,7 @@ class FullSpaceTest {
                 .asString()
                 .contains("LIMIT", "too large for the heap")
                 .doesNotContain("full");
-        assertThat(problems()).isEmpty();
+        assertThat(accounts().shortage().refusesWrites()).isFalse();
     }
 
     @Test
@@ -240,18 +246,21 @@ class FullSpaceTest {
     void account_ofASpaceWithALowDisk_namesTheDiskAndTheClassUntilThereIsRoom() throws Exception {
         write(0, 300 << 10);
         spareDisk(-1);
-        assertThat(problems()).singleElement().asString().contains("refuses writes; Blob", "300 KB", "disk of host h");
+        assertShortage(false, true, "disk of host h");
+        assertThat(accounts().largestClass()).endsWith("Blob");
+        assertThat(accounts().largestBytes() >> 10).isEqualTo(300);
 
         spareDisk(-5 << 20);
-        assertThat(problems()).singleElement().asString().contains("refuses writes and results");
+        assertShortage(true, true, "disk of host h");
 
         spareDisk(1 << 20);
-        assertThat(problems()).isEmpty();
+        assertThat(accounts().shortage().refusesWrites()).isFalse();
 
         spareDisk(-1);
         assertThat(write(0, 5_000)).isInstanceOf(Reply.Refused.class);
         spareDisk(20 << 20); // as after a snapshot
-        assertThat(problems()).singleElement().asString().contains("has 8 MB free");
+        assertThat(accounts().shortage().refusesWrites()).isTrue();
+        assertThat(accounts().shortage().state()).contains("has 8 MB free");
     }
 
     @Test

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.gridspace.webui.model.ConsolePermissions;
-import org.gridspace.webui.model.SpaceRightsLookup;
+import org.gridspace.admin.session.ConsolePermissions;
+import org.gridspace.admin.space.SpaceRightsLookup;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.gridspace.server.access.Right;
+import org.gridspace.access.Right;
 
 /**
  * One route of the API. Immutable.

@@ -2,9 +2,9 @@ package org.gridspace.webui.http;
 
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import org.gridspace.admin.session.ConsolePermissions;
+import org.gridspace.admin.space.SpaceRightsLookup;
 import org.gridspace.keys.Member;
-import org.gridspace.webui.model.ConsolePermissions;
-import org.gridspace.webui.model.SpaceRightsLookup;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.access.Right;
+import org.gridspace.admin.entry.SpaceEditor;
+import org.gridspace.admin.job.OwnerUsageSummary;
+import org.gridspace.admin.queue.QueuePast;
+import org.gridspace.admin.timeline.JobTimelines;
 import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.keys.Identity;
-import org.gridspace.server.access.Right;
 import org.gridspace.webui.http.JobTimelineApi.Part;
-import org.gridspace.webui.model.OwnerUsageSummary;
-import org.gridspace.webui.model.QueuePast;
-import org.gridspace.webui.model.SpaceEditor;
-import org.gridspace.webui.timeline.JobTimelines;
+import org.gridspace.webui.json.AdminJson;
 import org.gridspace.wire.ClaimRequest.Throttle;
 
 /**
@@ -33,7 +34,7 @@ import org.gridspace.wire.ClaimRequest.Throttle;
  * {@link GridApi} hides the jobs that a guest may not read, and {@link SpaceEditor} checks the rights for a change.
  */
 final class ConsoleApi {
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = AdminJson.mapper();
 
     private static final Set<Right> NONE = Set.of();
     private static final Set<Right> READ = Set.of(Right.READ);

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.KnownSpaces;
+import org.gridspace.admin.job.TimelineAdvisor;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.timeline.JobTimelines;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.webui.metrics.GridMetrics;
 import org.gridspace.webui.metrics.Scrape;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.KnownSpaces;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.TimelineAdvisor;
-import org.gridspace.webui.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 
 /** The web server of the console, which serves pages, a JSON API under {@code /api}, and metrics. Thread-safe. */

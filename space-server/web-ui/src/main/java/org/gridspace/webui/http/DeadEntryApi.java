@@ -9,12 +9,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.admin.entry.SpaceEditor;
+import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FailureCause;
 import org.gridspace.insight.Question;
-import org.gridspace.webui.model.SpaceEditor;
-import org.gridspace.webui.model.SpacePoller;
 
 /**
  * Implements the routes under {@code /api/spaces/NAME/dead}. A change names each of its entries, so it affects only those

@@ -3,8 +3,8 @@ package org.gridspace.webui.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.gridspace.admin.field.FullFieldValue;
 import org.gridspace.codec.FieldValueTextConverter;
-import org.gridspace.webui.model.FullFieldValue;
 
 /**
  * A response that the browser saves as a file. Immutable, provided that the array is not modified.

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gridspace.access.Right;
+import org.gridspace.admin.entry.SpaceEditor;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.GridOverview;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.session.ConsolePermissions;
+import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.server.access.Right;
-import org.gridspace.webui.diagnosis.WaitDiagnosis;
-import org.gridspace.webui.model.ConsolePermissions;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.SpaceEditor;
-import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the routes for the whole grid, its jobs and its workers. Called on threads that may block. */
@@ -180,7 +180,7 @@ final class GridApi {
         }
         Map<String, ConsolePermissions> readable = new HashMap<>();
         Set<String> loading = new HashSet<>();
-        List<GridOverview.Problem> unknown = new ArrayList<>();
+        List<Finding> unknown = new ArrayList<>();
         for (GridOverview.Space space : view.spaces()) {
             try {
                 if (space.entries() != GridOverview.Space.NOT_POLLED) {
@@ -190,16 +190,14 @@ final class GridApi {
                 if (space.loading()) { // every member can look its name up
                     loading.add(space.name());
                 } else {
-                    unknown.add(new GridOverview.Problem(
-                            WaitDiagnosis.WARN,
+                    unknown.add(Finding.of(
+                            Finding.WARN,
                             "The console cannot get the access rules of the space " + space.name() + ".",
-                            "The space may be down. Its jobs are not shown.",
-                            "",
-                            ""));
+                            "The space may be down. Its jobs are not shown."));
                 }
             }
         }
-        Stream<GridOverview.Problem> problems =
+        Stream<Finding> problems =
                 view.problems().stream().filter(each -> each.space().isEmpty() || readable.containsKey(each.space()));
         return new GridOverview(
                 view.now(),

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.gridspace.access.Right;
+import org.gridspace.admin.entry.EntryHistory;
+import org.gridspace.admin.entry.StoryFormatter;
+import org.gridspace.admin.field.FieldValueFormat;
+import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Story;
-import org.gridspace.server.access.Right;
-import org.gridspace.webui.diagnosis.FieldValueFormat;
-import org.gridspace.webui.model.EntryHistory;
-import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.webui.model.StoryFormatter;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the routes for the histories of entries. Called on threads that may block. */

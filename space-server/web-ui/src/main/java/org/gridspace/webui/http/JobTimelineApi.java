@@ -8,15 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.job.TimelineAdvisor;
+import org.gridspace.admin.timeline.JobFacts;
+import org.gridspace.admin.timeline.JobTimelines;
+import org.gridspace.admin.timeline.TaskStream;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.SessionLost;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.TimelineAdvisor;
-import org.gridspace.webui.timeline.JobFacts;
-import org.gridspace.webui.timeline.JobTimelines;
-import org.gridspace.webui.timeline.TaskStream;
 
 /** Implements the routes below {@code /api/jobs/ID/}. Thread-safe. */
 final class JobTimelineApi {

@@ -16,13 +16,13 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.gridspace.access.Right;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.space.SpacePoller;
+import org.gridspace.admin.space.SpaceRightsLookup;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.server.access.Right;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.webui.model.SpaceRightsLookup;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,11 +7,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.gridspace.admin.timeline.StackRequest;
+import org.gridspace.admin.timeline.TaskLocation;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridException;
-import org.gridspace.webui.timeline.StackRequest;
-import org.gridspace.webui.timeline.TaskLocation;
 
 /** Fetches the stacks of a job's slow tasks while somebody looks at them, and shares them among all viewers. Thread-safe. */
 final class StackSampler {

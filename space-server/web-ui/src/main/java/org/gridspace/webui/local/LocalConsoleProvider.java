@@ -3,14 +3,14 @@ package org.gridspace.webui.local;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.space.MemberDirectory;
+import org.gridspace.admin.space.SingleSpaceDirectory;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.launch.ConsoleProvider;
 import org.gridspace.keys.Identity;
-import org.gridspace.webui.SingleSpaceDirectory;
 import org.gridspace.webui.http.ConsoleServer;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.MemberDirectory;
 
 /** Serves the console of {@code Grid.local} and {@code Grid.inProcess}, which find this class as a service provider. */
 public final class LocalConsoleProvider implements ConsoleProvider {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.SpaceOverview;
-import org.gridspace.webui.model.WorkerSummary;
-import org.gridspace.webui.timeline.WorkCounts;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.GridOverview;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.job.WorkerSummary;
+import org.gridspace.admin.space.SpaceOverview;
+import org.gridspace.admin.timeline.WorkCounts;
 
 /** Reports a whole grid from the console's cached view of it. Stateless. */
 public final class GridMetrics {

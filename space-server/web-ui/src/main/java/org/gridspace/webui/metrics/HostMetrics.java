@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.access.Right;
+import org.gridspace.admin.queue.OperationCounter;
 import org.gridspace.insight.Answer;
 import org.gridspace.keys.Member;
-import org.gridspace.server.access.Right;
 import org.gridspace.server.net.LocalReplica;
-import org.gridspace.webui.model.OperationCounter;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the spaces that this process hosts. It opens no session, and needs no rights in these spaces. Thread-safe. */

@@ -2,13 +2,13 @@ package org.gridspace.webui.metrics;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.gridspace.client.account.Problem;
-import org.gridspace.client.account.QueueAccount;
+import org.gridspace.admin.queue.OperationCounter;
+import org.gridspace.admin.queue.QueueAccount;
+import org.gridspace.admin.queue.QueueCause;
+import org.gridspace.admin.queue.QueueSummary;
+import org.gridspace.admin.session.HoldingClient;
+import org.gridspace.admin.space.SpaceOverview;
 import org.gridspace.insight.Answer;
-import org.gridspace.webui.model.HoldingClient;
-import org.gridspace.webui.model.OperationCounter;
-import org.gridspace.webui.model.QueueSummary;
-import org.gridspace.webui.model.SpaceOverview;
 
 /** Reports the figures of a space, which consoles and hosts export under the same names. Stateless. */
 final class SpaceMetrics {
@@ -43,7 +43,7 @@ final class SpaceMetrics {
                 .filter(queue -> !queue.cause().isEmpty())
                 .forEach(queue -> scrape.set(Metric.CLASS_PROBLEM, 1, space, queue.className(), queue.cause()));
         overview.alerts().stream()
-                .filter(alert -> alert.cause().equals(Problem.Cause.FULL.word()))
+                .filter(alert -> alert.cause().equals(QueueCause.FULL.word()))
                 .forEach(alert -> scrape.set(Metric.CLASS_PROBLEM, 1, space, alert.className(), alert.cause()));
         for (QueueSummary queue : queues.subList(0, Math.min(queues.size(), MAX_CLASSES))) {
             String name = queue.className();

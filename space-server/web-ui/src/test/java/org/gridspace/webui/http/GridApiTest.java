@@ -21,6 +21,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import net.jini.core.entry.Entry;
+import org.gridspace.admin.entry.EntryBrowser;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.GridOverview;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.job.JobCauses;
+import org.gridspace.admin.job.JobSummary;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.space.SpacePoller;
+import org.gridspace.admin.timeline.JobTimelines;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
@@ -39,16 +49,6 @@ import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.webui.ServedSpace;
-import org.gridspace.webui.model.EntryBrowser;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.JobSummary;
-import org.gridspace.webui.model.JobVerdict;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.webui.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,7 +122,7 @@ class GridApiTest {
     @Test
     void jobThatCannotProceed_isAProblemOfTheGridAndOfItsSpace() throws Exception {
         try (var console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS)) {
-            awaitCause(console, JobVerdict.NO_WORKER_FITS);
+            awaitCause(console, JobCauses.NO_WORKER_FITS);
             JsonNode problem = get(console, "/api/grid").at("/problems/0");
             assertThat(problem.path("says").asText()).contains("render", "the grid has no worker");
             assertThat(problem.path("to").asText()).isEqualTo("jobs/" + job);
@@ -141,7 +141,7 @@ class GridApiTest {
     void cancel_needsALogin_andEndsAJobWhoseMasterIsGone() throws Exception {
         report("Billing 17 elm");
         try (var console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS)) {
-            awaitCause(console, JobVerdict.MASTER_GONE);
+            awaitCause(console, JobCauses.MASTER_GONE);
             String cancel = "/api/jobs/" + job + "/cancel";
             assertThat(post(console, cancel, "{}")).isIn(401, 403);
             post(
@@ -149,7 +149,7 @@ class GridApiTest {
                     "/api/unlock",
                     "{\"key\":\"" + console.unlockedUri().getFragment().substring(2) + "\"}");
             assertThat(post(console, cancel, "{}")).isEqualTo(200);
-            awaitCause(console, JobVerdict.CANCELLED);
+            awaitCause(console, JobCauses.CANCELLED);
             assertThat(get(console, "/api/grid").path("problems")).isEmpty();
             assertThat(post(console, cancel, "{}")).isEqualTo(400);
         }
@@ -324,7 +324,7 @@ class GridApiTest {
             assertThat(new GridApi(monitor, new JobTimelineApi(new JobTimelines()))
                             .visibleTo(guest(Role.USER))
                             .problems())
-                    .anyMatch(problem -> problem.says().contains("attic"));
+                    .anyMatch(problem -> problem.title().contains("attic"));
             assertThat(directory.attempts).hasValue(1);
         }
     }

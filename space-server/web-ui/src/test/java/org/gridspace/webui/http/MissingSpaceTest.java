@@ -17,6 +17,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import org.gridspace.admin.grid.GridMonitor;
+import org.gridspace.admin.grid.GridOverview;
+import org.gridspace.admin.grid.KnownSpaces;
+import org.gridspace.admin.job.GridWorker;
+import org.gridspace.admin.job.JobAdvisor;
+import org.gridspace.admin.queue.QueuePast;
+import org.gridspace.admin.queue.QueueSummary;
+import org.gridspace.admin.space.SpaceDirectory;
+import org.gridspace.admin.timeline.JobTimelines;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
@@ -32,15 +41,6 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.webui.metrics.GridMetrics;
 import org.gridspace.webui.metrics.Scrape;
-import org.gridspace.webui.model.GridMonitor;
-import org.gridspace.webui.model.GridOverview;
-import org.gridspace.webui.model.GridWorker;
-import org.gridspace.webui.model.JobAdvisor;
-import org.gridspace.webui.model.KnownSpaces;
-import org.gridspace.webui.model.QueuePast;
-import org.gridspace.webui.model.QueueSummary;
-import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.timeline.JobTimelines;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -207,7 +207,7 @@ class MissingSpaceTest {
 
     private static GridOverview viewWithoutOutage(GridMonitor monitor) {
         GridOverview view = monitor.view();
-        assertThat(view.problems()).noneMatch(problem -> problem.says().contains("not responding"));
+        assertThat(view.problems()).noneMatch(problem -> problem.title().contains("not responding"));
         return view;
     }
 

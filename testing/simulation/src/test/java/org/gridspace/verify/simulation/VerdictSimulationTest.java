@@ -3,7 +3,7 @@ package org.gridspace.verify.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gridspace.client.account.Problem;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.verify.simulation.VerdictSimulation.Fault;
 import org.gridspace.verify.simulation.VerdictSimulation.Phase;
 import org.gridspace.verify.simulation.VerdictSimulation.Reading;
@@ -56,7 +56,7 @@ class VerdictSimulationTest {
     }
 
     /** Any class may be the largest in a space whose heap has been filled from outside. */
-    private static boolean concerns(Problem problem, Fault fault) {
+    private static boolean concerns(Finding problem, Fault fault) {
         return fault == Fault.FULL_SPACE || problem.className().equals(fault.type.getName());
     }
 }

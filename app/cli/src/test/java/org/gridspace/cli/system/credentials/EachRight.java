@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import net.jini.core.entry.Entry;
+import org.gridspace.access.Right;
 import org.gridspace.cli.Ran;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
@@ -29,7 +30,6 @@ import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridLock;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.insight.Question;
-import org.gridspace.server.access.Right;
 import org.gridspace.task.GridCallable;
 
 /**

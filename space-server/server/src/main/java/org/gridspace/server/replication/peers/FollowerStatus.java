@@ -1,5 +1,7 @@
 package org.gridspace.server.replication.peers;
 
+import org.gridspace.wire.WireLimits;
+
 /**
  * The status of a follower as seen by the leader.
  *
@@ -11,7 +13,7 @@ package org.gridspace.server.replication.peers;
  */
 public record FollowerStatus(HostPeer peer, boolean votes, long silentMillis, int level, TransferRoom room) {
     /** The time without a response after which a follower is shown as not responding. */
-    public static final long SILENT_MILLIS = 5_000;
+    public static final long SILENT_MILLIS = WireLimits.SILENT_REPLICA_MILLIS;
 
     /** Describes a follower that has refused nothing. */
     public FollowerStatus(HostPeer peer, boolean votes, long silentMillis, int level) {

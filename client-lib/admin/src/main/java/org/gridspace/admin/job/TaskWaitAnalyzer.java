@@ -1,0 +1,201 @@
+package org.gridspace.admin.job;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.gridspace.admin.field.FieldValueFormat;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.wait.WaitDiagnosis;
+import org.gridspace.admin.wait.WaitExplainer;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.common.QuantityFormat;
+import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.FieldPreview;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.job.JobKeyRequestEntry;
+import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.OutputEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
+import org.gridspace.job.SandboxDemand;
+import org.gridspace.job.ThanksEntry;
+import org.gridspace.job.ValueRequestEntry;
+import org.gridspace.job.WorkerOfferEntry;
+import org.gridspace.job.WorkerReportEntry;
+
+/**
+ * Explains why a program is waiting for a task's result or a worker is waiting for a task. The cause of such a wait
+ * lies with the tasks and workers rather than with the template of the blocked take. Immutable.
+ */
+public final class TaskWaitAnalyzer {
+
+    private static final String JOB = "job";
+
+    private final Supplier<List<GridWorker>> workers;
+
+    public TaskWaitAnalyzer(Supplier<List<GridWorker>> workers) {
+        this.workers = workers;
+    }
+
+    /** The first page of a job's tasks, in order. */
+    private record Tasks(List<Row> rows, Map<Integer, EntryType> types, boolean all) {
+
+        /** Returns the Java feature version that the first task requires. */
+        int java() {
+            String java = text("java");
+            return java.isEmpty() ? QueuedTaskEntry.OLDEST_JAVA : Integer.parseInt(java);
+        }
+
+        List<Row> free() {
+            return rows.stream()
+                    .filter(row -> row.hold().keeping() == Row.Keeping.FREE)
+                    .toList();
+        }
+
+        /** Returns a field of the first task as text. All tasks of a job have the same requirements. */
+        String text(String field) {
+            return cell(field).map(cell -> FieldValueFormat.of(cell).text()).orElse("");
+        }
+
+        Optional<FieldPreview> cell(String field) {
+            Row row = rows.get(0);
+            List<String> names = types.getOrDefault(row.type(), EntryType.ANY).fields().stream()
+                    .map(EntryType.Field::name)
+                    .toList();
+            int place = names.indexOf(field);
+            return place < 0 ? Optional.empty() : Optional.of(row.cells().get(place));
+        }
+
+        String count(int number) {
+            return (all ? "" : "At least ") + QuantityFormat.count(number, "task", "tasks");
+        }
+    }
+
+    /**
+     * Returns a job-specific diagnosis for a request that waits for a task, result, output or cancellation and has no
+     * matching entry. For any other request, returns the explainer's general diagnosis.
+     */
+    public CompletableFuture<WaitDiagnosis> refine(
+            SpaceClient space, Answer.Explanation found, Map<Integer, EntryType> types, WaitExplainer explainer) {
+        Answer.Wanted wanted = found.asked().wanted().get(0);
+        String className = types.getOrDefault(wanted.type(), EntryType.ANY).className();
+        boolean waits = found.asked().number() != 0;
+        if (found.fits() > 0) {
+            return CompletableFuture.completedFuture(explainer.verdict());
+        } else if (waits && className.equals(QueuedTaskEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK,
+                    found.there() == 0
+                            ? "A worker has a free slot, and no task is queued."
+                            : "A worker has a free slot, but none of the queued tasks is suitable for it.",
+                    ""));
+        }
+        if (waits && className.equals(OutputEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK, "The master has received everything that the job's tasks have printed.", ""));
+        } else if (waits && className.equals(JobKeyRequestEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK,
+                    "The master has given its job's key to every trusted worker that has asked for it.",
+                    ""));
+        } else if (waits && className.equals(ValueRequestEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK, "The master has uploaded every value that a worker has asked for.", ""));
+        } else if (waits && className.equals(WorkerReportEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK, "The master has read every report of a worker's fault or crash.", ""));
+        } else if (waits && className.equals(WorkerOfferEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK, "The master has read every offer of a worker to run the job's tasks.", ""));
+        } else if (waits && className.equals(ThanksEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK, "The worker has collected every credit for the work of other owners.", ""));
+        } else if (waits && className.equals(ControlEntry.class.getName())) {
+            return CompletableFuture.completedFuture(explainer.because(
+                    Finding.OK,
+                    "The program is listening for requests to cancel its job, and none has been made.",
+                    ""));
+        }
+        Optional<FieldPreview> job = wanted.demands().stream()
+                .filter(demand -> demand.field().equals(JOB) && demand.comparison() == Filter.Comparison.IS)
+                .map(Answer.Demand::value)
+                .filter(FieldPreview::isWhole)
+                .findFirst();
+        return className.equals(ResultEntry.class.getName()) && job.isPresent()
+                ? ofResult(space, job.get(), explainer)
+                : CompletableFuture.completedFuture(explainer.verdict());
+    }
+
+    private CompletableFuture<WaitDiagnosis> ofResult(SpaceClient space, FieldPreview job, WaitExplainer explainer) {
+        CompletableFuture<Tasks> all = rows(space, QueuedTaskEntry.class, job);
+        return rows(space, JobSpecEntry.class, job)
+                .thenCombine(
+                        all,
+                        (jobs, tasks) -> jobs.rows.isEmpty() ? explainer.verdict() : ofTasks(tasks, jobs, explainer));
+    }
+
+    private static CompletableFuture<Tasks> rows(SpaceClient space, Class<?> type, FieldPreview job) {
+        byte[] id = job.shown();
+        var ofJob = new Filter(
+                type.getName(), id == null ? List.of() : List.of(new Filter.Test(JOB, Filter.Comparison.IS, id)));
+        return firstPage(space, ofJob, 0)
+                .thenCompose(page -> space.queries()
+                        .typesOf(page.rows().stream().map(Row::type).distinct().toList())
+                        .thenApply(types -> new Tasks(page.rows(), types, page.end())));
+    }
+
+    /** Returns the first non-empty page. With many unrelated entries, the first pages may be empty. */
+    private static CompletableFuture<Answer.Page> firstPage(SpaceClient space, Filter filter, long beyond) {
+        return space.queries()
+                .look(new Question.Browse(filter, beyond, false, Question.MOST_LINES), Answer.Page.class)
+                .thenCompose(page -> page.rows().isEmpty() && !page.end()
+                        ? firstPage(space, filter, page.reached())
+                        : CompletableFuture.completedFuture(page));
+    }
+
+    private static String nameOf(Tasks jobs) {
+        return ofJob(JobInspector.shown(jobs.text("name")));
+    }
+
+    /** Returns the phrase by which a diagnosis names a job. */
+    public static String ofJob(String name) {
+        return " of the job “" + name + "”";
+    }
+
+    /** Returns the fields of a job's entry that say whom it trusts. */
+    private static JobSpecEntry specOf(Tasks jobs) {
+        var spec = new JobSpecEntry();
+        spec.user = jobs.text("user");
+        spec.trustedOwners = jobs.text("trustedOwners");
+        // A list that was cut short does not prove that a worker is untrusted.
+        spec.trustedWorkersOnly = jobs.text("trustedWorkersOnly").equals("true")
+                && jobs.cell("trustedOwners")
+                        .filter(owners -> FieldValueFormat.of(owners).whole())
+                        .isPresent();
+        return spec;
+    }
+
+    private WaitDiagnosis ofTasks(Tasks tasks, Tasks jobs, WaitExplainer explainer) {
+        String ofJob = nameOf(jobs);
+        int waiting = tasks.free().size();
+        int running = tasks.rows.size() - waiting;
+        if (tasks.rows.isEmpty()) {
+            return explainer.because(Finding.OK, "No task" + ofJob + " is left to run.", "");
+        } else if (waiting == 0) {
+            return explainer.because(
+                    Finding.OK, tasks.count(running) + ofJob + (running == 1 ? " is" : " are") + " running.", "");
+        }
+        String wait = tasks.count(waiting) + ofJob + (waiting == 1 ? " is waiting" : " are waiting");
+        SandboxDemand level = SandboxDemand.of(tasks.text("sandbox")).orElse(SandboxDemand.PROCESS);
+        var demand = new TaskWaitReason.Requirements(tasks.java(), level, tasks.text("owner"), null, specOf(jobs));
+        Finding cause = TaskWaitReason.of(wait, running, demand, workers.get(), worker -> "")
+                .verdict();
+        return explainer.because(cause.level(), cause.title(), cause.more());
+    }
+}

@@ -1,0 +1,188 @@
+package org.gridspace.admin.queue;
+
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.time;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.QueueRule.Symptom;
+import org.gridspace.common.QuantityFormat;
+import org.gridspace.insight.AccountFigures;
+import org.gridspace.insight.AccountFigures.Part;
+import org.gridspace.insight.FlowFigures.Failures;
+import org.gridspace.insight.Trend;
+
+/** Writes the title, the evidence and the remedy of a queue's problem. Immutable. */
+final class ProblemWriter {
+    private final QueueView queue;
+    private final AccountFigures figures;
+    private final String name;
+
+    ProblemWriter(QueueView queue) {
+        this.queue = queue;
+        this.figures = queue.figures();
+        this.name = queue.name();
+    }
+
+    /** Describes the first symptom. The evidence ends with the titles of the others. */
+    Finding of(List<Symptom> symptoms) {
+        Symptom first = symptoms.get(0);
+        Part main = first.main();
+        List<String> evidence = new ArrayList<>(evidence(first));
+        symptoms.stream().skip(1).forEach(other -> evidence.add("Also: " + title(other)));
+        return Finding.of(
+                        first.cause().word(),
+                        first.cause().level(),
+                        title(first),
+                        evidence.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(" ")),
+                        remedy(first))
+                .about(figures.className(), Words.of(main.state()), main.entry())
+                .onPage((first.cause() == QueueCause.DEAD ? Finding.DEAD_PAGE : "queue/") + figures.className());
+    }
+
+    private String title(Symptom symptom) {
+        Part main = symptom.main();
+        String waited = time(queue.since(main.millis()));
+        String entries = count(symptom.count()) + " " + name + (symptom.count() == 1 ? " entry" : " entries");
+        String conditions = Words.conditions(main.consumer());
+        return switch (symptom.cause()) {
+            case RELEASE ->
+                name + " has been failing since " + consumers() + " started "
+                        + time(queue.since(figures.attempts().releaseMillis())) + " ago: " + latestReason(Words.SHORT);
+            case FAILING -> "The consumers of " + name + " mostly fail: " + latestReason(Words.SHORT);
+            case UNWANTED ->
+                entries + (conditions.isEmpty() ? "" : " with " + conditions)
+                        + (symptom.count() == 1 ? " has" : " have") + " had no consumer for " + waited + ".";
+            case STALLED -> "The consumers of " + name + " finish nothing, and " + waiting(symptom) + ".";
+            case PAUSED -> "The class " + name + " is paused, and " + waiting(symptom) + ".";
+            case FLOOD ->
+                QueueRule.floodingKey(figures)
+                        .map(key -> name + " is flooded by " + queue.key(Words.value(key.value())) + ", with "
+                                + count(key.count()) + " of "
+                                + count(figures.sizes().ready()) + " waiting entries.")
+                        .orElseThrow();
+            case LIMIT ->
+                "The limit of " + queue.limit() + " is too low for " + name + ", and " + waiting(symptom) + ".";
+            case BUSY -> "The consumers of " + name + " do not keep up, and " + waiting(symptom) + ".";
+            case POISON -> failed(symptom, " keeps failing", " keep failing");
+            case BACKOFF ->
+                entries + (symptom.count() == 1 ? " still waits" : " still wait")
+                        + " for a retry after failures that ended "
+                        + time(queue.since(figures.attempts().endedMillis())) + " ago.";
+            case DEAD -> failed(symptom, " is dead", " are dead");
+            case FULL -> throw new IllegalArgumentException("a full space is no finding of a queue");
+        };
+    }
+
+    private static String waiting(Symptom symptom) {
+        return count(symptom.count(), "entry waits", "entries wait");
+    }
+
+    private String failed(Symptom symptom, String one, String several) {
+        Part main = symptom.main();
+        long behind = symptom.count() - main.count();
+        return (main.count() == 1
+                        ? name + " #" + main.entry() + one
+                        : count(main.count()) + " " + name + " entries" + several)
+                + (behind == 0 ? "" : ", with " + count(behind) + " more waiting behind")
+                + queue.reason(main.state())
+                        .map(reason -> ": " + Words.quoted(reason.text(), Words.SHORT))
+                        .orElse("")
+                + ".";
+    }
+
+    private String latestReason(int maxChars) {
+        return Words.quoted(figures.attempts().failures().reason(), maxChars) + ".";
+    }
+
+    private String consumers() {
+        List<String> programs = figures.consumers().stream()
+                .filter(each -> each.leftMillis() == 0)
+                .map(Words::program)
+                .toList();
+        return programs.isEmpty() ? "its consumer" : QuantityFormat.names(programs);
+    }
+
+    private List<String> evidence(Symptom symptom) {
+        var sentences = new ArrayList<String>();
+        Part main = symptom.main();
+        String longest = time(queue.since(main.millis()));
+        if (symptom.cause() == QueueCause.RELEASE || symptom.cause() == QueueCause.FAILING) {
+            Failures latest = figures.attempts().failures();
+            int inARow = figures.attempts().inARow();
+            sentences.add(
+                    inARow == latest.count()
+                            ? "The last " + Words.entries(inARow) + " have all failed."
+                            : latest.count() + " of the last " + latest.size() + " entries have failed.");
+            sentences.add((latest.alike() == latest.count() ? "All" : latest.alike()) + " of them failed like this"
+                    + (Words.isShort(latest.reason()) ? "." : ": " + latestReason(Words.LONG)));
+            symptom.parts().stream()
+                    .map(part -> part.isBehind()
+                            ? queue.evidence(part)
+                            : count(part.count(), "entry is ", "entries are ")
+                                    + (part.isBacklog() ? "waiting" : Words.of(part.state())) + ".")
+                    .forEach(sentences::add);
+        } else if (main.isBacklog()) {
+            sentences.add("The oldest entry has waited " + longest + ".");
+            sentences.add(queue.rates());
+            sentences.add(figures.limit().claims() == 0 ? "" : "The class is limited to " + queue.limit() + ".");
+            symptom.parts().stream().filter(Part::isBehind).map(queue::evidence).forEach(sentences::add);
+        } else {
+            sentences.add(
+                    symptom.cause() == QueueCause.POISON
+                            ? "#" + main.entry() + " has been failing for " + longest + "."
+                            : "");
+            boolean isQuoted = symptom.cause() != QueueCause.BACKOFF;
+            symptom.parts().forEach(part -> sentences.add(queue.evidence(part, isQuoted)));
+        }
+        return sentences;
+    }
+
+    private String remedy(Symptom symptom) {
+        String retry = symptom.main().state() == AccountFigures.State.DEAD
+                ? queue.command("dead", name, " --retry")
+                : queue.command("queues retry", figures.className(), "");
+        return switch (symptom.cause()) {
+            case RELEASE -> "Roll back or correct the program, and then retry the entries with " + retry + ".";
+            case FAILING ->
+                "Correct the program or what it depends on, and then retry the entries with " + retry
+                        + ". Pausing the class saves their attempts.";
+            case UNWANTED -> "Start their consumer, or remove the entries.";
+            case STALLED -> "A handler may hang, be slow or lack a worker. Look at its stack, and give it a timeout.";
+            case PAUSED -> "Resume the class with " + queue.command("queues resume", figures.pausedClass(), "") + ".";
+            case FLOOD ->
+                "Slow down the writer of these entries, or allow more of them to be handled."
+                        + (figures.consumers().stream()
+                                        .allMatch(each -> each.groupField().isEmpty())
+                                ? " With atATime, other keys would take turns with this one."
+                                : "");
+            case LIMIT ->
+                "Raise the limit with "
+                        + queue.command("queues limit", figures.limit().className(), " RATE")
+                        + ", or write fewer entries.";
+            case BUSY -> "Add threads, slots or consumers." + slotsNeeded();
+            case POISON ->
+                "If the cause is gone, retry with " + retry
+                        + ". Otherwise correct the program, or edit or remove the entry.";
+            case BACKOFF ->
+                "Retry them now with " + retry + ", or wait up to "
+                        + time(figures.attempts().dueMillis() - queue.nowMillis()) + ".";
+            case DEAD ->
+                "No program receives a dead entry until you retry it with " + retry
+                        + ". You can also edit or remove it.";
+            case FULL -> throw new IllegalArgumentException("a full space is no finding of a queue");
+        };
+    }
+
+    private String slotsNeeded() {
+        long held = figures.sizes().held();
+        long busy = figures.slots() > 0 ? Math.min(figures.slots(), held) : held;
+        Trend trend = figures.trend();
+        long needed = Math.max(busy + 1, Math.round((double) busy * trend.inPerHour() / trend.outPerHour()));
+        return busy == 0
+                ? ""
+                : " About " + count(needed) + " slots or threads would keep up, instead of " + count(busy) + ".";
+    }
+}

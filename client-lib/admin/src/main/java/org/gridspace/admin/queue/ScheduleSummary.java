@@ -1,0 +1,96 @@
+package org.gridspace.admin.queue;
+
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.time;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.gridspace.admin.field.RowFields;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.bookkeeping.ScheduledTime;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.common.Texts;
+import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
+
+/**
+ * A schedule and its next time. Immutable.
+ *
+ * @param times the cron expression with its zone, or the period
+ * @param dueMillis the next due time, in milliseconds since the epoch; it is in the past while the schedule is late
+ * @param leftMillis the time until then by the space's time of day, or 0 if the schedule is due
+ * @param failure why the schedule's function has last failed for that time, or empty
+ */
+public record ScheduleSummary(String name, String times, long dueMillis, long leftMillis, String failure) {
+    private static final long LATE_MILLIS = 30_000;
+    private static final int MAX_TEXT = 200;
+    private static final int MAX_ALERTS = 3;
+
+    /** Returns up to 256 schedules by name. */
+    public static List<ScheduleSummary> read(SpaceClient space, Collection<EntryType> types, long timeOfDayMillis)
+            throws Exception {
+        if (types.stream().noneMatch(type -> type.className().equals(ScheduledTime.class.getName()))) {
+            return List.of();
+        }
+        return RowFields.in(space, RowFields.page(space, ScheduledTime.class, 0, Question.MOST_LINES)).stream()
+                .map(entry -> {
+                    long due = Math.max(0, Objects.requireNonNullElse(entry.number("dueMillis"), 0L));
+                    return new ScheduleSummary(
+                            shown(Objects.requireNonNullElse(entry.text("name"), "")),
+                            timesOf(Objects.requireNonNullElse(entry.text("schedule"), "")),
+                            due,
+                            Math.max(0, due - timeOfDayMillis),
+                            failureOf(entry.row().hold()));
+                })
+                .sorted(Comparator.comparing(ScheduleSummary::name))
+                .toList();
+    }
+
+    /** Turns a stored text such as {@code every PT1H30M} into {@code every 1h 30m}. */
+    private static String timesOf(String stored) {
+        return stored.startsWith("every PT")
+                ? shown(stored.replace("PT", "")
+                        .replaceAll("([HM])(?=\\d)", "$1 ")
+                        .toLowerCase(Locale.ROOT))
+                : shown(stored);
+    }
+
+    private static String failureOf(Row.Hold hold) {
+        return hold.attempts() == 0 ? "" : shown(hold.reason());
+    }
+
+    private static String shown(String text) {
+        return Texts.cleaned(text, MAX_TEXT);
+    }
+
+    /** Returns alerts for the schedules that are late. */
+    public static List<Finding> alerts(List<ScheduleSummary> schedules, long nowMillis) {
+        List<Finding> late = schedules.stream()
+                .flatMap(each -> each.alert(nowMillis).stream())
+                .toList();
+        var alerts = new ArrayList<>(late.subList(0, Math.min(late.size(), MAX_ALERTS)));
+        if (late.size() > MAX_ALERTS) {
+            String summary = count(late.size() - MAX_ALERTS, "more schedule is", "more schedules are") + " late.";
+            alerts.add(Finding.of(Finding.WARN, summary, ""));
+        }
+        return alerts;
+    }
+
+    private Optional<Finding> alert(long nowMillis) {
+        return nowMillis - dueMillis < LATE_MILLIS
+                ? Optional.empty()
+                : Optional.of(Finding.of(
+                        Finding.WARN,
+                        "The schedule “" + name + "” was due " + time(nowMillis - dueMillis)
+                                + " ago, and has not written its entry.",
+                        failure.isEmpty()
+                                ? "Start a program that declares it, or remove it with TypedSpace.unschedule."
+                                : "Its function has failed with “" + failure + "”."));
+    }
+}

@@ -1,0 +1,105 @@
+package org.gridspace.admin.queue;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.QueueRule.Symptom;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.common.QuantityFormat;
+import org.gridspace.common.Texts;
+import org.gridspace.entry.EntryType;
+import org.gridspace.insight.AccountFigures;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+
+/**
+ * The accounts of a space's queues, and the problems that follow from them. Immutable.
+ *
+ * @param queues the user's classes, with the most entries first
+ * @param problems at most one for each class and one for a full space, most important first
+ */
+public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
+    /** The size below which a class cannot be what has filled a disk. */
+    private static final long NEGLIGIBLE_BYTES = 256 << 10;
+
+    /** Copies the lists. */
+    public SpaceAccount {
+        queues = List.copyOf(queues);
+        problems = List.copyOf(problems);
+    }
+
+    /** Asks a space for its account, which needs the right {@code read}. */
+    public static CompletableFuture<SpaceAccount> read(SpaceClient space) {
+        return space.queries()
+                .look(new Question.Accounts(), Answer.Accounts.class)
+                .thenApply(answer -> of(space.address().name(), answer));
+    }
+
+    /** Applies the rule to the answer of the space with the given name. */
+    public static SpaceAccount of(String space, Answer.Accounts answer) {
+        UnaryOperator<String> names =
+                namesOf(answer.classes().stream().map(AccountFigures::className).toList());
+        List<QueueAccount> queues = new ArrayList<>();
+        List<Map.Entry<QueueCause, Finding>> problems = new ArrayList<>();
+        for (AccountFigures figures : answer.classes()) {
+            var queue = new QueueView(space, names.apply(figures.className()), figures, answer.nowMillis());
+            queues.add(QueueAccount.of(queue));
+            List<Symptom> symptoms = QueueRule.symptoms(queue, answer.shortage().refusesResults());
+            if (!symptoms.isEmpty()) {
+                problems.add(Map.entry(symptoms.get(0).cause(), new ProblemWriter(queue).of(symptoms)));
+            }
+        }
+        if (answer.shortage().refusesWrites()) {
+            problems.add(Map.entry(QueueCause.FULL, full(space, names.apply(answer.largestClass()), answer)));
+        }
+        problems.sort(Map.Entry.comparingByKey());
+        return new SpaceAccount(
+                queues, problems.stream().map(Map.Entry::getValue).toList());
+    }
+
+    /** Returns a function that shortens a class name to its simple name, unless another of the classes has the same. */
+    private static UnaryOperator<String> namesOf(Collection<String> classNames) {
+        Map<String, Long> namesakes =
+                classNames.stream().collect(Collectors.groupingBy(EntryType::simpleName, Collectors.counting()));
+        return className -> {
+            String simple = EntryType.simpleName(className);
+            return namesakes.getOrDefault(simple, 0L) > 1 ? className : simple;
+        };
+    }
+
+    private static Finding full(String space, String largest, Answer.Accounts answer) {
+        Answer.Shortage shortage = answer.shortage();
+        boolean isFilledByOthers = shortage.isOfDisk() && answer.largestBytes() < NEGLIGIBLE_BYTES;
+        String remedy = shortage.isOfDisk()
+                ? "make room on that disk."
+                : "restart the hosts with a larger heap: the node setting heap, or -Xmx.";
+        String filler = largest.isEmpty() || isFilledByOthers
+                ? ""
+                : "; " + largest + " takes the most room (" + QuantityFormat.bytes(answer.largestBytes()) + ")";
+        String className = isFilledByOthers ? "" : answer.largestClass();
+        return Finding.of(
+                        QueueCause.FULL.word(),
+                        QueueCause.FULL.level(),
+                        "The space " + space + " is full, and refuses writes"
+                                + (shortage.refusesResults() ? " and results" : "") + filler + ".",
+                        "It lacks room " + (shortage.isOfDisk() ? "on disk: " : "in the heap: ")
+                                + Texts.cleaned(shortage.state(), Words.LONG) + ".",
+                        isFilledByOthers ? "Make room on that disk." : "Take or remove entries, or " + remedy)
+                .about(className)
+                .onPage(className.isEmpty() ? "" : "queue/" + className);
+    }
+
+    /** Returns the problem of a class's queue, which is never that of a full space. */
+    public Optional<Finding> problemOf(String className) {
+        return problems.stream()
+                .filter(each ->
+                        each.className().equals(className) && !each.cause().equals(QueueCause.FULL.word()))
+                .findFirst();
+    }
+}
