@@ -196,6 +196,14 @@ public sealed interface Answer {
         }
     }
 
+    /** The classes that are paused or limited, ordered by name. */
+    record Throttles(List<Throttle> all) implements Answer {
+        /** Copies the list. */
+        public Throttles {
+            all = List.copyOf(all);
+        }
+    }
+
     /** The pause and the limit of a class name and its subclasses. Without a limit, {@code claims} is 0. */
     record Throttle(String className, boolean isPaused, int claims, long periodMillis) {
         /** The value for neither a pause nor a limit. */

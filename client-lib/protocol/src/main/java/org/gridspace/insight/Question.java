@@ -5,6 +5,11 @@ public sealed interface Question {
     /** Maximum number of rows in one result. */
     int MOST_LINES = 256;
 
+    /** Returns the protocol version that the release of the answering host must support, at any feature level. */
+    default int hostVersion() {
+        return this instanceof Throttles ? 9 : 1;
+    }
+
     /** A query whose result can show the values of job entries. */
     sealed interface OfValues extends Question {}
 
@@ -86,6 +91,9 @@ public sealed interface Question {
 
     /** Asks what the entries of each class wait for, and whether the space is full. Result: {@link Answer.Accounts}. */
     record Accounts() implements Question {}
+
+    /** Lists the pauses and limits of classes. Result: {@link Answer.Throttles}. */
+    record Throttles() implements Question {}
 
     /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
     record Dead(int type, long after) implements Question {}

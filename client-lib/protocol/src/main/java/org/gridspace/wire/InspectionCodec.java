@@ -131,6 +131,7 @@ final class InspectionCodec {
             case 23 -> new Question.Flows();
             case 24 -> new Question.Deaths(count(in), in.number());
             case 25 -> new Question.Accounts();
+            case 26 -> new Question.Throttles();
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
@@ -222,6 +223,7 @@ final class InspectionCodec {
             case 23 -> FlowCodec.read(in);
             case 24 -> QueueCodec.readDeaths(in);
             case 25 -> AccountCodec.read(in);
+            case 26 -> new Answer.Throttles(list(in, FlowCodec::throttle));
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);

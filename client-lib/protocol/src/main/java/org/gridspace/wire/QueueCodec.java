@@ -28,6 +28,8 @@ final class QueueCodec {
             out.number(deaths.after());
         } else if (question instanceof Question.Accounts) {
             out.u8(25);
+        } else if (question instanceof Question.Throttles) {
+            out.u8(26);
         }
     }
 
@@ -50,6 +52,9 @@ final class QueueCodec {
         } else if (answer instanceof Answer.Accounts accounts) {
             out.u8(InspectionCodec.RESULT + 25);
             AccountCodec.write(accounts, out);
+        } else if (answer instanceof Answer.Throttles throttles) {
+            out.u8(InspectionCodec.RESULT + 26);
+            InspectionCodec.list(throttles.all(), FlowCodec::throttle, out);
         }
     }
 

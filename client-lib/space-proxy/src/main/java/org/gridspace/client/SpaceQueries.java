@@ -53,8 +53,19 @@ public final class SpaceQueries {
      * @param hopedFor the type of answer that the query produces
      */
     public <A extends Answer> CompletableFuture<A> look(Question question, Class<A> hopedFor) {
+        Session session = client.session();
+        if (session.hostVersion() < question.hostVersion()) { // such a host would end the connection
+            return CompletableFuture.failedFuture(new RequestRefused(
+                    "the host of the space runs an earlier release of Gridspace, which cannot answer this query;"
+                            + " upgrade the hosts first"));
+        }
         return new SimpleCall<>(Reply.Told.class, (Reply.Told told, long sent) -> hopedFor.cast(told.answer()))
-                .send(client.session(), 0, sequence -> new Request.Ask(sequence, question));
+                .send(session, 0, sequence -> new Request.Ask(sequence, question));
+    }
+
+    /** Returns the pauses and limits, ordered by class name. A class can have one before the space knows the class. */
+    public CompletableFuture<List<Answer.Throttle>> throttles() {
+        return look(new Question.Throttles(), Answer.Throttles.class).thenApply(Answer.Throttles::all);
     }
 
     /** Returns the space's time of day in milliseconds since the epoch. */

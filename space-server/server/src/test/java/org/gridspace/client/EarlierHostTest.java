@@ -73,6 +73,18 @@ class EarlierHostTest {
     }
 
     @Test
+    void query_thatTheHostDoesNotKnow_isRefusedWithoutBeingSent() throws Exception {
+        serveAt(WireLimits.OLDEST_VERSION);
+
+        try (SpaceClient client =
+                SpaceClient.connect(address, new ClientConfig(30_000, 10_000, 30_000, 5), Identity.ANONYMOUS)) {
+            assertThatThrownBy(() -> client.queries().throttles().get())
+                    .hasCauseInstanceOf(RequestRefused.class)
+                    .hasMessageContaining("upgrade the hosts");
+        }
+    }
+
+    @Test
     void connect_toASpaceThatStaysTooOld_asksForAnUpgrade() {
         serveAt(7);
 

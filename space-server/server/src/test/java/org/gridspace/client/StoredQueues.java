@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 import stranger.Goods.Parcel;
 import stranger.Goods.Report;
 
@@ -50,8 +49,7 @@ final class StoredQueues {
         TypedSpace space = remote.typed();
         assertThat(space.write(Write.of(new Parcel("ada", 1)).once("first", CENTURY)))
                 .isFalse();
-        assertThat(StoredSpacesTest.look(remote.client(), new Question.Flows(), Answer.Flows.class)
-                        .throttles())
+        assertThat(remote.client().queries().throttles().get())
                 .containsExactlyInAnyOrder(
                         new Answer.Throttle(
                                 Parcel.class.getName(),

@@ -28,6 +28,7 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
 import org.gridspace.client.Write;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
@@ -199,9 +200,11 @@ class QueueFlowTest {
     }
 
     @Test
-    void class_pausedBeforeItsFirstEntry_isListed() {
+    void class_pausedBeforeItsFirstEntry_isListed() throws Exception {
         space.pause(Paid.class);
 
+        assertThat(remote.client().queries().throttles().get())
+                .containsExactly(new Answer.Throttle(Paid.class.getName(), true, 0, 0));
         assertThat(queue(Paid.class).pausedClass()).isEqualTo(Paid.class.getName());
     }
 

@@ -214,6 +214,11 @@ public final class Session {
         return hostVersion < WireLimits.OLDEST_VERSION_FOR_JOBS;
     }
 
+    /** Returns the newest protocol version of the host that has last answered. */
+    public int hostVersion() {
+        return hostVersion;
+    }
+
     void setHostVersion(int newest) {
         hostVersion = newest;
     }

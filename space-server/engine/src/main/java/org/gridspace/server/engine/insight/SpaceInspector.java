@@ -104,6 +104,8 @@ public final class SpaceInspector {
             return new FlowInspector(state, metadata, samples).flows();
         } else if (question instanceof Question.Accounts) {
             return new AccountInspector(state, metadata, samples).accounts();
+        } else if (question instanceof Question.Throttles) {
+            return new Answer.Throttles(FlowInspector.throttles(store));
         } else if (question instanceof Question.Heaps) {
             return heaps();
         } else if (question instanceof Question.Time) {
