@@ -2,14 +2,15 @@
   import { untrack } from 'svelte';
   import { get, of } from '../lib/api';
   import { command, quoted } from '../lib/commands.svelte';
+  import { joined, kindsOf, type Group, type Kind } from '../lib/dead';
   import { may } from '../lib/rights.svelte';
   import type { ClassFigures, Overview } from '../lib/types';
-  import { count } from '../lib/words';
+  import { count, moment } from '../lib/words';
   import Copy from '../parts/Copy.svelte';
   import DeadEntry from '../parts/DeadEntry.svelte';
   import Revive from '../parts/Revive.svelte';
 
-  /** Groups the dead entries of a class, or of all classes, by cause. It counts them once, and then on request. */
+  /** Groups the dead entries of a class, or of all classes, by cause. A list changes only on request, so that no button moves under the pointer. */
   interface Props {
     space: string;
     className: string;
@@ -17,12 +18,6 @@
   }
   let { space, className, frame }: Props = $props();
 
-  /** Dead entries with one cause, which is empty if they have various causes. */
-  interface Group {
-    cause: string;
-    entries: number[];
-    diedMillis: number[];
-  }
   interface Page {
     spaceId: string;
     groups: Group[];
@@ -30,16 +25,19 @@
     end: boolean;
   }
 
-  const MOST_KEPT: number = 5000;
   const MOST_SHOWN: number = 50;
   /** The number of groups whose entries are loaded at once. */
   const MOST_OPEN: number = 10;
   const FIRST_ENTRIES: number = 3;
   const MORE_ENTRIES: number = 10;
+  const FIRST_KINDS: number = 10;
   /** The number of further entries that the user has asked for, by the position of their group. */
   let more: Record<number, number> = $state({});
   let groups: Group[] | null = $state.raw(null);
+  /** The number of further messages that the user has asked for, by the position of their group. */
+  let moreKinds: Record<number, number> = $state({});
   let counted: number = $state(0);
+  let countedMillis: number = $state(0);
   let problem: string = $state('');
   let spaceId: string = $state('');
   let report: string = $state('');
@@ -49,6 +47,7 @@
   );
   let dead: number = $derived(types.reduce((sum, each) => sum + each.dead, 0));
   let kind: string = $derived(className === '' ? '' : `${types[0]?.name ?? className} `);
+  let kinds: Kind[][] = $derived.by((): Kind[][] => (groups ?? []).map(kindsOf));
   let all: number[] = $derived.by((): number[] => (groups ?? []).flatMap((group) => group.entries));
 
   $effect(() => {
@@ -60,31 +59,31 @@
     return (): void => stop.abort();
   });
 
+  // An empty list has no buttons, so it follows the space.
+  $effect(() => {
+    void frame;
+    untrack(() => {
+      round += groups?.length === 0 && dead > 0 ? 1 : 0;
+    });
+  });
+
   async function load(signal: AbortSignal): Promise<void> {
-    [groups, counted, problem, spaceId, more] = [null, 0, '', '', {}];
-    const rest: Group = { cause: '', entries: [], diedMillis: [] };
-    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the page never shows this map
-    const byCause: Map<string, Group> = new Map();
+    [groups, counted, problem, spaceId, more, moreKinds] = [null, 0, '', '', {}, {}];
+    const found: Group[] = [];
+    const at: number = Date.now();
     for (const { type } of types) {
       for (let page: Page = { spaceId, groups: [], reached: 0, end: false }; !page.end;) {
         page = await get<Page>(of(space, `/dead/${type}?by=cause&after=${page.reached}`), signal);
         spaceId ||= page.spaceId;
-        for (const { cause, entries, diedMillis } of page.groups) {
-          if (cause !== '' && !byCause.has(cause) && byCause.size < MOST_KEPT) {
-            byCause.set(cause, { cause, entries: [], diedMillis: [] });
-          }
-          const group: Group = byCause.get(cause) ?? rest;
-          group.entries.push(...entries);
-          group.diedMillis.push(...diedMillis);
-          counted += entries.length;
-        }
+        found.push(...page.groups);
+        counted += page.groups.reduce((sum, group) => sum + group.entries.length, 0);
       }
     }
-    const sorted: Group[] = [...byCause.values()].sort((a, b) => b.entries.length - a.entries.length);
-    const others: Group[] = [rest, ...sorted.splice(MOST_SHOWN)];
-    const entries: number[] = others.flatMap((group) => group.entries);
-    const diedMillis: number[] = others.flatMap((group) => group.diedMillis);
-    groups = entries.length > 0 ? [...sorted, { cause: '', entries, diedMillis }] : sorted;
+    const sorted: Group[] = [...Map.groupBy(found, (group) => group.cause)]
+      .map(([cause, parts]): Group => joined(cause, parts))
+      .sort((a, b) => b.entries.length - a.entries.length);
+    const others: Group[] = sorted.splice(MOST_SHOWN);
+    [groups, countedMillis] = [others.length > 0 ? [...sorted, joined('', others)] : sorted, at];
   }
 
   /** Returns the positions of the last entries of a group, newest first. */
@@ -106,7 +105,7 @@
   {#if report}<p class="dim" role="status">{report}</p>{/if}
   {#if problem}
     <p class="hint" role="alert">{problem} <button class="link" onclick={() => round++}>Count again</button></p>
-  {:else if !groups}
+  {:else if !groups || (groups.length === 0 && dead > 0)}
     <p class="hint">Counting the dead entries … {counted > 0 ? count(counted) : ''}</p>
   {:else}
     <section class="card" aria-label="Dead entries">
@@ -116,23 +115,57 @@
           <button class="btn quiet" onclick={() => round++}>Count again ({count(dead)} now)</button>
         {/if}
         {#if all.length > 0 && may(space, ['take'])}
-          <Revive {space} {groups} {className} {spaceId} what="all {described(all.length)}" suffix=" all" {done} />
+          {const isMixed = $derived(kinds.flat().length > 1)}
+          <Revive
+            {space}
+            {groups}
+            {className}
+            {spaceId}
+            what="all {described(all.length)}"
+            {isMixed}
+            suffix=" all"
+            {done}
+          />
         {:else if all.length > 0}
           <Copy
-            text={command('dead', space, `${className && quoted(className)} --retry`.trim())}
-            label="Copy command to retry"
+            text={command('dead', space, `${className && quoted(className)} --revive`.trim())}
+            label="Copy command to revive"
           />
         {/if}
       </header>
-      <p class="note">An entry is dead after its last failed attempt, or if a program has rejected it.</p>
+      <p class="note">
+        An entry is dead after its last failed attempt, or if a program has rejected it. {#if all.length > 0}These
+          entries were counted at {moment(countedMillis)}.{/if}
+      </p>
       {#each groups as group, at (group.cause)}
         {const shown = $derived((at < MOST_OPEN ? FIRST_ENTRIES : 0) + (more[at] ?? 0))}
+        {const own = $derived(kinds[at] ?? [])}
+        {const listed = $derived(FIRST_KINDS + (moreKinds[at] ?? 0))}
         <div class="group actions">
           <b class="num">{count(group.entries.length)}</b>
           <div class="grow">
             <p>
               {#if group.cause}<b><bdi>{group.cause}</bdi></b>{:else}<i>Too many different causes to group</i>{/if}
             </p>
+            {#each own.length > 1 ? own.slice(0, listed) : [] as { message, entries } (message)}
+              <div class="message actions">
+                <b class="num">{count(entries.length)}</b>
+                <bdi class="grow">{message}</bdi>
+                <Revive
+                  {space}
+                  groups={[{ cause: group.cause, message, entries }]}
+                  {className}
+                  {spaceId}
+                  what={described(entries.length)}
+                  {done}
+                />
+              </div>
+            {/each}
+            {#if own.length > listed}
+              <button class="link more" onclick={() => (moreKinds[at] = listed)}>
+                Show more of the {count(own.length - listed)} other messages
+              </button>
+            {/if}
             {#each newest(group, shown) as index (index)}
               <DeadEntry
                 {space}
@@ -148,7 +181,15 @@
               </button>
             {/if}
           </div>
-          <Revive {space} groups={[group]} {className} {spaceId} what={described(group.entries.length)} {done} />
+          <Revive
+            {space}
+            groups={[group]}
+            {className}
+            {spaceId}
+            what={described(group.entries.length)}
+            isMixed={own.length > 1}
+            {done}
+          />
         </div>
       {/each}
     </section>
@@ -156,6 +197,12 @@
 </div>
 
 <style>
+  .message {
+    margin-top: 6px;
+  }
+  .message > b {
+    min-width: 40px;
+  }
   .more {
     margin-top: 6px;
   }

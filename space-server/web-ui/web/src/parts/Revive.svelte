@@ -4,26 +4,29 @@
   import { count } from '../lib/words';
   import Ask from './Ask.svelte';
 
-  /** Buttons that retry or remove the given dead entries after confirmation. */
+  /** Buttons that revive or remove the given dead entries after confirmation. */
   interface Props {
     space: string;
-    /** The entries by the reason or the cause that the user has seen. An empty one is not compared. */
-    groups: { reason?: string; cause?: string; entries: number[] }[];
+    /** The entries by the reason, cause or message that the user has seen. An empty one is not compared. */
+    groups: { reason?: string; cause?: string; message?: string; entries: number[] }[];
     /** The class of the entries, or empty for any. */
     className: string;
     spaceId?: string;
     what: string;
+    /** Whether the entries have different messages. */
+    isMixed?: boolean;
     /** Follows the verb on the buttons. */
     suffix?: string;
     /** Called with a sentence that says how many entries were changed. */
     done: (report: string) => void;
   }
-  let { space, groups, className, spaceId = '', what, suffix = '', done }: Props = $props();
+  let { space, groups, className, spaceId = '', what, isMixed = false, suffix = '', done }: Props = $props();
 
   const BATCH: number = 256;
-  let asking: 'Retry' | 'Remove' | null = $state(null);
+  let asking: 'Revive' | 'Remove' | null = $state(null);
   /** The requests that remain, as they were when the dialog opened. */
-  let batches: { spaceId: string; class: string; reason: string; cause: string; entries: number[] }[] = [];
+  let batches: { spaceId: string; class: string; reason: string; cause: string; message: string; entries: number[] }[] =
+    [];
   let total: number = $state(0);
   let sent: number = $state(0);
   let changed: number = 0;
@@ -34,14 +37,14 @@
 
   async function act(): Promise<void> {
     const [verb, left] = [asking, batches];
-    const path: string = of(space, `/dead/${verb === 'Remove' ? 'remove' : 'retry'}`);
+    const path: string = of(space, `/dead/${verb === 'Remove' ? 'remove' : 'revive'}`);
     while (asking === verb && left === batches && left[0]) {
       const answer = await post<{ changed: number }>(path, left[0]);
       changed += answer.changed;
       sent += left.shift()?.entries.length ?? 0;
     }
     const report: string =
-      `${verb === 'Remove' ? 'Removed' : 'Retried'} ${count(changed)} of ${count(total)}.` +
+      `${verb === 'Remove' ? 'Removed' : 'Revived'} ${count(changed)} of ${count(total)}.` +
       (changed < sent ? ` ${count(sent - changed)} had changed or gone in the meantime.` : '');
     done(report);
     if (changed === 0) {
@@ -49,12 +52,12 @@
     }
   }
 
-  function ask(verb: 'Retry' | 'Remove'): void {
+  function ask(verb: 'Revive' | 'Remove'): void {
     [batches, total, sent, changed] = [[], 0, 0, 0];
-    for (const { reason = '', cause = '', entries } of groups) {
+    for (const { reason = '', cause = '', message = '', entries } of groups) {
       total += entries.length;
       for (let i: number = 0; i < entries.length; i += BATCH) {
-        batches.push({ spaceId, class: className, reason, cause, entries: entries.slice(i, i + BATCH) });
+        batches.push({ spaceId, class: className, reason, cause, message, entries: entries.slice(i, i + BATCH) });
       }
     }
     asking = verb;
@@ -62,7 +65,7 @@
 </script>
 
 <span class="row">
-  {#if may(space, ['take', 'write'])}<button class="btn" onclick={() => ask('Retry')}>Retry{suffix}…</button>{/if}
+  {#if may(space, ['take', 'write'])}<button class="btn" onclick={() => ask('Revive')}>Revive{suffix}…</button>{/if}
   {#if may(space, ['take'])}<button class="btn danger" onclick={() => ask('Remove')}>Remove{suffix}…</button>{/if}
 </span>
 {#if asking}
@@ -70,11 +73,12 @@
     <p class="dim">
       {asking === 'Remove'
         ? 'A removed entry is gone for all clients. This cannot be undone.'
-        : 'A retried entry is ready again, with no failed attempts.'}
+        : 'A revived entry is ready again, with no failed attempts.'}
       {#if total > 1}Only the counted entries are affected.{/if}
-      {#if total > 1 && groups.some((group) => group.cause)}Entries with one cause can have different messages.{/if}
+      {#if isMixed}<b>The entries have different messages.</b>{/if}
       An entry is skipped if it is no longer dead, or is found dead for another reason.
-      {#if groups.some((group) => !group.reason && !group.cause)}The reasons of ungrouped entries are not checked.{/if}
+      {#if groups.some((group) => !group.reason && !group.cause && !group.message)}The reasons of ungrouped entries are
+        not checked.{/if}
     </p>
     {#if sent > 0 && sent < total}<p role="status">{count(sent)} of {count(total)} are done.</p>{/if}
   </Ask>

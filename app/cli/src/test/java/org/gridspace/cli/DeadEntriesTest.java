@@ -214,7 +214,7 @@ class DeadEntriesTest {
     void retryAndRemove_withConditions_changeOnlyTheListedEntries() throws Exception {
         rejectOrders(6);
 
-        assertThat(run("dead", ORDER, "state=PAID", "amount>1", "--retry").out())
+        assertThat(run("dead", ORDER, "state=PAID", "amount>1", "--revive").out())
                 .contains("2 dead entries were revived");
         assertThat(run("dead", ORDER, "amount=2", "--remove", "--json").out()).contains("{\"removed\":1}");
 
@@ -254,7 +254,7 @@ class DeadEntriesTest {
             ~ amont!=1    | 2 | available fields: amount
             ~ amount=many | 2 | many
             ~ amount      | 2 | field=value
-            ~ --retry     | 2 | exclude each other
+            ~ --revive     | 2 | exclude each other
             amount=0      | 1 | no class amount=0
             """)
     void remove_withAMistake_failsAndChangesNothing(String line, int exitCode, String message) throws Exception {

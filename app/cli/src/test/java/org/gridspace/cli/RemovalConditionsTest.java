@@ -129,7 +129,7 @@ class RemovalConditionsTest {
             List<Order> spared =
                     orders.stream().filter(mistake.meant().negate()).toList();
             for (String command :
-                    List.of("take", "remove", "dead --remove", "dead --retry", "dead --export --remove")) {
+                    List.of("take", "remove", "dead --remove", "dead --revive", "dead --export --remove")) {
                 String[] words = (command + " " + ORDER + " " + mistake.condition()).split(" ");
                 Ran ran = run(words[0], Stream.of(words).skip(1).toArray(String[]::new));
 

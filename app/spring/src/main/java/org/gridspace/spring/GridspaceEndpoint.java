@@ -1,5 +1,6 @@
 package org.gridspace.spring;
 
+import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,12 +12,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.admin.action.DeadEntries;
+import org.gridspace.admin.action.QueueActions;
+import org.gridspace.admin.field.RowFields;
 import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.ClaimLimit;
 import org.gridspace.admin.queue.QueueAccount;
+import org.gridspace.admin.queue.SpaceReport;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FailureCause;
+import org.gridspace.insight.Row;
+import org.gridspace.wire.ClaimRequest.Throttle.Kind;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.Show;
@@ -37,7 +47,7 @@ import org.springframework.lang.Nullable;
 @WebEndpoint(id = "gridspace", defaultAccess = Access.READ_ONLY)
 final class GridspaceEndpoint {
     private static final List<String> ACTIONS =
-            List.of("retry", "give-up", "remove", "remove-dead", "pause", "resume", "run");
+            List.of("retry", "revive", "give-up", "remove", "remove-dead", "pause", "resume", "run");
 
     private static final int DEAD_PER_PAGE = 100;
 
@@ -54,7 +64,10 @@ final class GridspaceEndpoint {
             @DefaultValue("never") Show showValues,
             @DefaultValue Set<String> roles) {}
 
-    record Overview(List<?> problems, List<?> queues, List<Throttle> throttles, List<SpaceReport.Due> schedules) {}
+    record Overview(List<?> problems, List<?> queues, List<Throttle> throttles, List<Due> schedules) {}
+
+    /** @param lateMillis the time for which the schedule has been due without writing its entry, or 0 */
+    record Due(String name, String times, long dueMillis, long lateMillis) {}
 
     record Throttle(String className, boolean paused, int claims, long periodMillis) {
         Throttle(Answer.Throttle of) {
@@ -105,7 +118,10 @@ final class GridspaceEndpoint {
                             : problems.stream().map(PlainProblem::new).toList(),
                     hasValues ? queues : queues.stream().map(PlainQueue::new).toList(),
                     report.throttles().stream().map(Throttle::new).toList(),
-                    report.schedules());
+                    report.schedules().stream()
+                            .map(each -> new Due(
+                                    each.name(), each.times(), each.dueMillis(), each.lateMillis(report.nowMillis())))
+                            .toList());
         });
     }
 
@@ -118,14 +134,27 @@ final class GridspaceEndpoint {
         boolean hasValues = settings.showValues().isShown(caller, settings.roles());
         return answer(client -> Map.of(
                 "entries",
-                new QueueEditor(client)
-                        .dead(className, after == null ? 0 : Math.max(0, after))
+                dead(client, className)
+                        .pagesAfter(after == null ? 0 : Math.max(0, after))
+                        .flatMap(List::stream)
                         .limit(DEAD_PER_PAGE)
                         .map(each -> describe(each, hasValues))
                         .toList()));
     }
 
-    private static Object describe(QueueEditor.Dead dead, boolean hasValues) {
+    /** Returns the application's dead entries of a class and its subclasses, or with null, of all classes. */
+    private static DeadEntries dead(SpaceClient client, @Nullable String className) {
+        if (className != null) {
+            new QueueActions(client).requireQueue(className);
+        }
+        return new DeadEntries(
+                client.queries(),
+                EntryType.ANY,
+                each -> QueueActions.isOfTheApplication(each.type())
+                        && (className == null || each.type().isOrExtends(className)));
+    }
+
+    private static Object describe(DeadEntries.Found dead, boolean hasValues) {
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("entry", dead.number());
         shown.put("className", dead.entry().type().className());
@@ -153,15 +182,56 @@ final class GridspaceEndpoint {
             return failure("give exactly one of entry, className and schedule", WebEndpointResponse.STATUS_BAD_REQUEST);
         }
         return answer(client -> {
-            var editor = new QueueEditor(client);
+            var actions = new QueueActions(client);
             if (entry != null) {
-                return Map.of("changed", editor.changeEntry(action, entry) ? 1 : 0);
+                return Map.of("changed", changeEntry(actions, action, entry) ? 1 : 0);
             } else if (className != null) {
-                return Map.of("changed", editor.changeClass(action, className));
+                return Map.of("changed", changeClass(actions, action, className));
+            } else if (!action.equals("run")) {
+                throw new IllegalArgumentException("the action for a schedule is run");
             }
-            editor.changeSchedule(action, Objects.requireNonNull(schedule));
+            actions.runSchedule(Objects.requireNonNull(schedule));
             return Map.of("changed", 1);
         });
+    }
+
+    /** Returns false if the entry is not in a state to which the action applies. */
+    private static boolean changeEntry(QueueActions actions, String action, long entry) throws RemoteException {
+        RowFields found = actions.find(entry)
+                .filter(each -> QueueActions.isOfTheApplication(each.type()))
+                .orElseThrow(() -> new IllegalArgumentException("the application has no entry " + entry));
+        boolean isDead = found.row().hold().keeping() == Row.Keeping.DEAD;
+        if (isDead && action.equals("retry")) {
+            throw new IllegalArgumentException("the entry is dead, so it has no attempt left; use the action revive");
+        }
+        return switch (action) {
+            case "retry" -> actions.retry(entry);
+            case "revive" -> actions.revive(List.of(entry)) > 0;
+            case "give-up" -> actions.giveUp(entry);
+            case "remove" -> isDead ? actions.removeDead(List.of(entry)) > 0 : actions.removeWaiting(entry);
+            default ->
+                throw new IllegalArgumentException("the actions for an entry are retry, revive, give-up and remove");
+        };
+    }
+
+    /** Returns the number of entries that have changed. */
+    private static long changeClass(QueueActions actions, String action, String className) {
+        return switch (action) {
+            case "retry" -> actions.retry(className);
+            case "revive", "remove-dead" ->
+                dead(actions.space(), className)
+                        .pagesAfter(0)
+                        .map(DeadEntries::numbers)
+                        .mapToLong(action.equals("revive") ? actions::revive : actions::removeDead)
+                        .sum();
+            case "pause", "resume" -> {
+                actions.throttle(className, action.equals("pause") ? Kind.PAUSE : Kind.RESUME, ClaimLimit.NONE);
+                yield 0;
+            }
+            default ->
+                throw new IllegalArgumentException(
+                        "the actions for a class are retry, revive, remove-dead, pause and resume");
+        };
     }
 
     /** Puts the cause of a failure into the body, because Spring's error page would hide it. */

@@ -11,6 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.gridspace.admin.queue.QueueAccount;
+import org.gridspace.admin.queue.SpaceReport;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
@@ -123,7 +124,7 @@ final class SpaceGauges implements Listeners.Observer {
         if (isNew("schedule", name)) {
             ToDoubleFunction<SpaceReport> lateMillis = all -> all.schedules().stream()
                     .filter(schedule -> schedule.name().equals(name))
-                    .mapToLong(SpaceReport.Due::lateMillis)
+                    .mapToLong(schedule -> schedule.lateMillis(all.nowMillis()))
                     .sum();
             Gauge.builder("gridspace.schedule.late", () -> report.value(lateMillis) / 1_000)
                     .description("Time for which a schedule has been due without writing its entry")

@@ -171,7 +171,7 @@ class GridspaceEndpointTest {
     }
 
     @Test
-    void dead_manyEntries_areListedInPages_andRetriedOrRemoved() {
+    void dead_manyEntries_areListedInPages_andRevivedOrRemoved() {
         start();
         space.writeAll(
                 IntStream.range(0, 130)
@@ -188,12 +188,23 @@ class GridspaceEndpointTest {
         assertThat(dead(Map.of("className", Report.class.getName()))).isEmpty();
         call(400, "GET gridspace/{list}", Map.of("list", "dead", "className", "Order"));
 
-        assertThat(change("retry", Map.of("entry", first.at("/0/entry").asText())))
+        assertThat(call(
+                                400,
+                                "POST gridspace/{action}",
+                                Map.of(
+                                        "action",
+                                        "retry",
+                                        "entry",
+                                        first.at("/0/entry").asText()))
+                        .toString())
+                .contains("revive");
+        assertThat(change("retry", ALL_ORDERS)).isZero();
+        assertThat(change("revive", Map.of("entry", first.at("/0/entry").asText())))
                 .isOne();
         assertThat(change("remove", Map.of("entry", first.at("/1/entry").asText())))
                 .isOne();
         awaitOrders(new Counts(0, 0, 0, 128));
-        assertThat(change("retry", ALL_ORDERS)).isEqualTo(128);
+        assertThat(change("revive", ALL_ORDERS)).isEqualTo(128);
         awaitOrders(new Counts(0, 0, 0, 0));
     }
 

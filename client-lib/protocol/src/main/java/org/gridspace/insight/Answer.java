@@ -250,34 +250,20 @@ public sealed interface Answer {
     }
 
     /**
-     * One page of dead entries by cause. The reason of each group is that of its newest entry.
+     * One page of dead entries.
      *
+     * @param reached the highest entry ID on this page, from which the next page continues
      * @param diedMillis the time of each entry's death, in the order of the groups and their entries
      */
-    record Deaths(Dead page, List<Long> diedMillis) implements Answer {
-        /** Copies the list. */
+    record Deaths(List<DeadGroup> groups, long reached, boolean end, List<Long> diedMillis) implements Answer {
+        /** Copies the lists. */
         public Deaths {
+            groups = List.copyOf(groups);
             diedMillis = List.copyOf(diedMillis);
         }
     }
 
-    /**
-     * One page of dead entries.
-     *
-     * @param reached the highest entry ID on this page, from which the next page continues
-     */
-    record Dead(List<DeadGroup> groups, long reached, boolean end) implements Answer {
-        /** Copies the list. */
-        public Dead {
-            groups = List.copyOf(groups);
-        }
-    }
-
-    /**
-     * The IDs of dead entries with the same reason, in ascending order.
-     *
-     * @param reason empty for the remaining entries of a page that has too many different reasons
-     */
+    /** The IDs of dead entries with the same reason, in ascending order. */
     record DeadGroup(String reason, List<Long> entries) {
         /** Copies the list. */
         public DeadGroup {

@@ -20,6 +20,8 @@ public final class FailureCause {
     private static final Pattern VALUE = Pattern.compile(
             "\"[^\"]{0,100}+\"|“[^”]{0,100}+”|(?<!\\w)'[^']{0,100}+'|(?<![\\w-]|code |status |HTTP )[a-zA-Z_-]*+\\d[\\w-]*+");
 
+    private static final Pattern STATUS = Pattern.compile("[45]\\d\\d");
+
     private static final int MAX_TEXT = 200;
 
     private FailureCause() {}
@@ -29,17 +31,37 @@ public final class FailureCause {
      * its root cause and its place. For any other reason, it is the start of the text without its values.
      */
     public static String of(String reason) {
-        Matcher suffix = SUFFIX.matcher(reason);
-        String text = suffix.find() && suffix.start() > 0 ? reason.substring(0, suffix.start()) : reason;
+        String text = withoutSuffix(reason);
         int at = text.lastIndexOf(", at ");
         String place = at < 0 ? "" : text.substring(at + ", at ".length());
         String exception = "";
         for (Matcher each = EXCEPTION.matcher(FRAME.matcher(place).lookingAt() ? text : ""); each.find(); ) {
             exception = each.group(1);
         }
-        return exception.isEmpty()
-                ? VALUE.matcher(text.substring(0, Math.min(text.length(), MAX_TEXT)))
-                        .replaceAll("…")
-                : exception + " at " + place;
+        return exception.isEmpty() ? values(text).replaceAll("…") : exception + " at " + place;
+    }
+
+    /** Returns a reason without its place, its machine and the earlier failures. Failures with one cause can differ in it. */
+    public static String messageOf(String reason) {
+        String text = withoutSuffix(reason);
+        int at = text.lastIndexOf(", at ");
+        return at > 0 && FRAME.matcher(text.substring(at + ", at ".length())).lookingAt()
+                ? text.substring(0, at)
+                : text;
+    }
+
+    /** Returns the start of the {@linkplain #messageOf message} without its values. A number that may be an error status of HTTP stays. */
+    public static String patternOf(String reason) {
+        return values(messageOf(reason))
+                .replaceAll(value -> STATUS.matcher(value.group()).matches() ? value.group() : "…");
+    }
+
+    private static String withoutSuffix(String reason) {
+        Matcher suffix = SUFFIX.matcher(reason);
+        return suffix.find() && suffix.start() > 0 ? reason.substring(0, suffix.start()) : reason;
+    }
+
+    private static Matcher values(String text) {
+        return VALUE.matcher(text.substring(0, Math.min(text.length(), MAX_TEXT)));
     }
 }

@@ -95,10 +95,7 @@ public sealed interface Question {
     /** Lists the pauses and limits of classes. Result: {@link Answer.Throttles}. */
     record Throttles() implements Question {}
 
-    /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
-    record Dead(int type, long after) implements Question {}
-
-    /** Like {@link Dead}, but groups by {@link FailureCause}, and needs the version of {@link Flows}. Result: {@link Answer.Deaths}. */
+    /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Deaths}. */
     record Deaths(int type, long after) implements Question {}
 
     /**

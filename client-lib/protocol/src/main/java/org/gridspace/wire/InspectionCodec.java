@@ -126,7 +126,6 @@ final class InspectionCodec {
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
             case 20 -> new Question.Queues();
-            case 21 -> new Question.Dead(count(in), in.number());
             case 22 -> new Question.Consumption(count(in), count(in));
             case 23 -> new Question.Flows();
             case 24 -> new Question.Deaths(count(in), in.number());
@@ -218,7 +217,6 @@ final class InspectionCodec {
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
             case 20 -> QueueCodec.readQueues(in);
-            case 21 -> QueueCodec.readDead(in);
             case 22 -> QueueCodec.readConsumption(in);
             case 23 -> FlowCodec.read(in);
             case 24 -> QueueCodec.readDeaths(in);

@@ -12,10 +12,6 @@ final class QueueCodec {
     static void write(Question question, WireWriter out) {
         if (question instanceof Question.Queues) {
             out.u8(20);
-        } else if (question instanceof Question.Dead dead) {
-            out.u8(21);
-            out.number(dead.type());
-            out.number(dead.after());
         } else if (question instanceof Question.Consumption consumption) {
             out.u8(22);
             out.number(consumption.type());
@@ -37,9 +33,6 @@ final class QueueCodec {
         if (answer instanceof Answer.Queues queues) {
             out.u8(InspectionCodec.RESULT + 20);
             write(queues, out);
-        } else if (answer instanceof Answer.Dead dead) {
-            out.u8(InspectionCodec.RESULT + 21);
-            write(dead, out);
         } else if (answer instanceof Answer.Consumption consumption) {
             out.u8(InspectionCodec.RESULT + 22);
             write(consumption, out);
@@ -67,23 +60,19 @@ final class QueueCodec {
         return new Answer.Queues(in.number(), InspectionCodec.list(in, QueueCodec::queue));
     }
 
-    private static void write(Answer.Dead dead, WireWriter out) {
-        InspectionCodec.list(dead.groups(), QueueCodec::group, out);
-        out.number(dead.reached());
-        out.flag(dead.end());
-    }
-
-    static Answer.Dead readDead(WireReader in) throws WireFormatException {
-        return new Answer.Dead(InspectionCodec.list(in, QueueCodec::group), in.number(), in.flag());
-    }
-
     private static void write(Answer.Deaths deaths, WireWriter out) {
-        write(deaths.page(), out);
+        InspectionCodec.list(deaths.groups(), QueueCodec::group, out);
+        out.number(deaths.reached());
+        out.flag(deaths.end());
         InspectionCodec.list(deaths.diedMillis(), (millis, to) -> to.number(millis), out);
     }
 
     static Answer.Deaths readDeaths(WireReader in) throws WireFormatException {
-        return new Answer.Deaths(readDead(in), InspectionCodec.list(in, WireReader::number));
+        return new Answer.Deaths(
+                InspectionCodec.list(in, QueueCodec::group),
+                in.number(),
+                in.flag(),
+                InspectionCodec.list(in, WireReader::number));
     }
 
     private static void write(Answer.Consumption consumption, WireWriter out) {

@@ -217,7 +217,7 @@ class BrowserIT {
     }
 
     @Test
-    void deadEntries_areFoundFromTheFirstPageAndRetriedByReason() throws Exception {
+    void deadEntries_areFoundFromTheFirstPageAndRevivedByReason() throws Exception {
         try (SpaceServer depot = SpaceServer.start(new SpaceServerConfig(
                         "depot", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
                 var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(depot), Identity.ANONYMOUS)) {
@@ -235,10 +235,10 @@ class BrowserIT {
             await(".verdict a", "See the dead entries").click();
             await(".group", "<b>no</b> year").findElement(By.tagName("button")).click();
             assertThat(chromium.violations()).isEmpty();
-            await("dialog", "Retry 2 dead Invoice entries");
-            await("dialog button", "Retry").click();
+            await("dialog", "Revive 2 dead Invoice entries");
+            await("dialog button", "Revive").click();
             await("main h2", "1 dead Invoice entry");
-            await("main [role=status]", "Retried 2 of 2");
+            await("main [role=status]", "Revived 2 of 2");
             await(".group a", "#3").click();
             await(".line", "dead");
             chromium.until(

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.gridspace.admin.job.GridWorker;
 import org.gridspace.admin.space.SpaceDirectory;
 import org.gridspace.client.EntryConsumer;
@@ -198,9 +199,40 @@ class QueuePagesIT {
         assertThat(chromium.await(".entry", "order 70 of").getText()).contains("#", "died", "id 70", MARKUP);
         assertThat(all("main .group")).hasSize(2);
         assertReadable("dead");
-        chromium.await(".group button", "Retry…").click();
-        chromium.await("dialog button", "Retry").click();
-        chromium.await("[role=status]", "Retried 40 of 40");
+        chromium.await(".group button", "Revive…").click();
+        chromium.await("dialog button", "Revive").click();
+        chromium.await("[role=status]", "Revived 40 of 40");
+    }
+
+    @Test
+    void deadEntries_withOneCause_showTheirMessagesAndComeBackWhenTheyDieAgain() throws Exception {
+        space.writeAll(
+                IntStream.range(0, 65).mapToObj(id -> new Order(id, "ada")).toList(), TypedSpace.FOREVER);
+        for (int id = 0; id < 65; id++) {
+            die(id < 60 ? "503: unavailable" : "400: card is invalid");
+        }
+        chromium.open(console.unlockedUri().toString());
+        chromium.await("td a", "65 dead").click();
+
+        assertThat(chromium.await(".message", "503: unavailable").getText()).startsWith("60");
+        assertThat(chromium.await(".message", "400: card is invalid").getText()).startsWith("5");
+        assertReadable("dead-messages");
+        chromium.await(".message", "503").findElement(By.className("danger")).click();
+        chromium.await("dialog", "Remove 60 dead");
+        chromium.await("dialog button", "Remove").click();
+        chromium.await("main h2", "5 dead");
+        chromium.await("header button", "Revive all").click();
+        chromium.await("dialog button", "Revive").click();
+        chromium.await("main h2", "No Order entry is dead");
+
+        die("400: card is invalid");
+        chromium.await("main h2", "1 dead");
+    }
+
+    private void die(String message) throws InterruptedException {
+        space.claim(Query.of(Order.class), Retry.DEFAULT, LONG)
+                .orElseThrow()
+                .reject("java.io.IOException: " + message + ", at Shop.pay:12");
     }
 
     @Test

@@ -3,7 +3,8 @@ package org.gridspace.cli.command;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
-import org.gridspace.client.TypedSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
 import picocli.CommandLine.Command;
 
 /** Implements {@code gridspace count}. */
@@ -18,8 +19,8 @@ public final class CountCommand extends QueryCommand {
     }
 
     @Override
-    void apply(TypedSpace typed, Query<?> query) {
-        Counts counts = typed.count(query);
+    void apply(SpaceClient client, Query<?> query) {
+        Counts counts = SpaceClients.typed(client).count(query);
         if (output.json()) {
             Json.print(
                     out(),

@@ -2,17 +2,18 @@ package org.gridspace.cli.command;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.gridspace.admin.action.DeadEntries;
+import org.gridspace.admin.action.QueueActions;
 import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.client.SpaceQueries;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
@@ -28,10 +29,10 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace dead}, which lists, revives or removes the dead entries of a space. */
 @Command(
         name = "dead",
-        header = "List dead entries, or retry or remove them.",
+        header = "List dead entries, or revive or remove them.",
         description = {
             "List the entries in SPACE that have used up their attempts or were rejected, oldest first, each with the"
-                    + " reason. The options --retry and --remove change the entries that the command would list."
+                    + " reason. The options --revive and --remove change the entries that the command would list."
         })
 public final class DeadCommand extends EntriesCommand {
     private static final long POLL_MILLIS = 250;
@@ -45,8 +46,10 @@ public final class DeadCommand extends EntriesCommand {
             description = "Entry class or one of its superclasses, in any version. Default: all classes.")
     private @Nullable String className;
 
-    @Option(names = "--retry", description = "Make the entries ready again, with all their attempts. Default: off.")
-    private boolean retry;
+    @Option(
+            names = {"--revive", "--retry"},
+            description = "Make the entries ready again, with all their attempts. Default: off.")
+    private boolean revive;
 
     @Option(names = "--remove", description = "Delete the entries. Default: off.")
     private boolean remove;
@@ -74,10 +77,10 @@ public final class DeadCommand extends EntriesCommand {
 
     @Override
     public Integer call() throws Exception {
-        if (retry && remove) {
-            throw UsageErrors.of("--retry and --remove exclude each other; specify one of them");
-        } else if (export && retry) {
-            throw UsageErrors.of("--export and --retry exclude each other; specify one of them");
+        if (revive && remove) {
+            throw UsageErrors.of("--revive and --remove exclude each other; specify one of them");
+        } else if (export && revive) {
+            throw UsageErrors.of("--export and --revive exclude each other; specify one of them");
         } else if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
@@ -86,42 +89,42 @@ public final class DeadCommand extends EntriesCommand {
                 var poller = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             startNanos = System.nanoTime();
-            Supplier<DeadEntryScan> scans = scans(poller, wanted);
+            DeadEntries dead = matching(poller, wanted);
             if (timeoutMillis > 0) {
-                awaitMatch(scans);
+                awaitMatch(dead);
             }
-            if (retry || remove) {
-                change(scans.get(), poller.space().queries());
+            Iterator<List<DeadEntries.Found>> pages = dead.pagesAfter(0).iterator();
+            if (revive || remove) {
+                change(pages, new QueueActions(poller.space()));
             } else if (export) {
-                export(scans.get());
+                export(pages);
             } else if (output.json()) {
-                printJson(scans.get());
+                printJson(pages);
             } else {
-                printTables(scans.get());
+                printTables(pages);
             }
         }
         return ExitCode.DONE.number();
     }
 
-    /** Checks the class and the conditions, and returns a source of scans for them. */
-    private Supplier<DeadEntryScan> scans(SpacePoller poller, ConditionArguments wanted) throws Exception {
+    /** Checks the class and the conditions. */
+    private DeadEntries matching(SpacePoller poller, ConditionArguments wanted) throws Exception {
         String name = className == null ? Filter.ALL.className() : className;
         KnownEntryTypes types = KnownEntryTypes.awaitNamed(poller.space(), name, timeoutMillis);
         List<EntryType> versions = types.named(name);
         if (versions.isEmpty()) {
             throw new CommandFailedException(ExitCode.FAILED, "the space has no class " + name + types.hint(name));
         }
-        ConditionChecker.Doubts doubts = retry || remove ? force.doubts() : ConditionChecker.Doubts.WARN;
+        ConditionChecker.Doubts doubts = revive || remove ? force.doubts() : ConditionChecker.Doubts.WARN;
         Predicate<PackedEntry> filter =
                 new ConditionChecker(poller.space(), types, name, wanted, doubts, this::warn).predicate();
         // While the command waits, a program may define another version.
         EntryType root = versions.size() == 1 && timeoutMillis == 0 ? versions.get(0) : EntryType.ANY;
-        SpaceQueries queries = poller.space().queries();
-        return () -> new DeadEntryScan(queries, root, filter);
+        return new DeadEntries(poller.space().queries(), root, filter);
     }
 
-    private void awaitMatch(Supplier<DeadEntryScan> scans) throws Exception {
-        while (scans.get().next().isEmpty()) {
+    private void awaitMatch(DeadEntries dead) throws Exception {
+        while (dead.pagesAfter(0).findFirst().isEmpty()) {
             long left = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (left <= 0) {
                 throw new CommandFailedException(ExitCode.FAILED, "nothing matched within " + timeoutMillis + " ms");
@@ -132,20 +135,18 @@ public final class DeadCommand extends EntriesCommand {
         }
     }
 
-    /** Sends one request per entry, because a range of numbers could include an entry that has only just died. */
-    private void change(DeadEntryScan scan, SpaceQueries queries) throws Exception {
+    private void change(Iterator<List<DeadEntries.Found>> pages, QueueActions actions) throws Exception {
         var saved = new EntryExport(this);
         long count = 0;
-        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
-            List<CompletableFuture<Boolean>> changes = new ArrayList<>();
-            for (DeadEntryScan.Found each : page) {
+        while (!out().checkError() && pages.hasNext()) {
+            List<DeadEntries.Found> page = pages.next();
+            List<Long> numbers = new ArrayList<>();
+            for (DeadEntries.Found each : page) {
                 if (!export || saved.printAndFlush(each.entry())) {
-                    changes.add(queries.revive(each.number(), remove));
+                    numbers.add(each.number());
                 }
             }
-            for (CompletableFuture<Boolean> changed : changes) {
-                count += FutureAwaiter.await(changed) ? 1 : 0;
-            }
+            count += remove ? actions.removeDead(numbers) : actions.revive(numbers);
         }
         String done = remove ? "removed" : "revived";
         PrintWriter summary = export ? err() : out();
@@ -161,17 +162,19 @@ public final class DeadCommand extends EntriesCommand {
         saved.finish();
     }
 
-    private void export(DeadEntryScan scan) throws Exception {
+    private void export(Iterator<List<DeadEntries.Found>> pages) throws Exception {
         var export = new EntryExport(this);
-        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
+        while (!out().checkError() && pages.hasNext()) {
+            List<DeadEntries.Found> page = pages.next();
             page.forEach(each -> export.print(each.entry()));
         }
         export.finish();
     }
 
-    private void printJson(DeadEntryScan scan) throws Exception {
-        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
-            for (DeadEntryScan.Found each : page) {
+    private void printJson(Iterator<List<DeadEntries.Found>> pages) throws Exception {
+        while (!out().checkError() && pages.hasNext()) {
+            List<DeadEntries.Found> page = pages.next();
+            for (DeadEntries.Found each : page) {
                 Json.print(
                         out(),
                         Json.object(
@@ -185,14 +188,14 @@ public final class DeadCommand extends EntriesCommand {
     }
 
     /** Prints a long listing as several tables, because a table keeps its rows in memory to align them. */
-    private void printTables(DeadEntryScan scan) throws Exception {
-        List<DeadEntryScan.Found> page = scan.next();
-        if (page.isEmpty()) {
+    private void printTables(Iterator<List<DeadEntries.Found>> pages) throws Exception {
+        if (!pages.hasNext()) {
             out().println(className == null ? "There are no dead entries." : "No dead entry matches.");
         }
-        while (!out().checkError() && !page.isEmpty()) {
+        while (!out().checkError() && pages.hasNext()) {
             var table = new Table("NUMBER", "CLASS", "FIELDS", "ATTEMPTS", "REASON");
-            for (int rows = 0; rows < ROWS_PER_TABLE && !page.isEmpty(); page = scan.next()) {
+            for (int rows = 0; rows < ROWS_PER_TABLE && pages.hasNext(); ) {
+                List<DeadEntries.Found> page = pages.next();
                 page.forEach(each -> table.add(
                         Long.toString(each.number()),
                         each.entry().type().className(),
@@ -205,7 +208,7 @@ public final class DeadCommand extends EntriesCommand {
         }
     }
 
-    private static String fields(DeadEntryScan.Found dead) {
+    private static String fields(DeadEntries.Found dead) {
         String text = String.join(" ", new EntryPrinter(dead.entry()).fields());
         return Texts.shortened(text, MAX_FIELDS_CHARS);
     }

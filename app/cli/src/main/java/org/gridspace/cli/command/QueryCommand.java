@@ -5,7 +5,6 @@ import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
-import org.gridspace.client.TypedSpace;
 import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Parameters;
@@ -19,7 +18,7 @@ abstract class QueryCommand extends EntriesCommand {
     String className;
 
     /** Applies the query and prints the result. */
-    abstract void apply(TypedSpace typed, Query<?> query);
+    abstract void apply(SpaceClient client, Query<?> query);
 
     final int run(ConditionChecker.Doubts doubts) throws Exception {
         ConditionArguments wanted = conditions().forTemplate();
@@ -32,7 +31,7 @@ abstract class QueryCommand extends EntriesCommand {
             }
             PackedTemplate template =
                     new ConditionChecker(client, types, className, wanted, doubts, this::warn).template();
-            apply(SpaceClients.typed(client), SpaceClients.query(template, PackedEntry.class, entry -> entry));
+            apply(client, SpaceClients.query(template, PackedEntry.class, entry -> entry));
             out().flush();
             return ExitCode.DONE.number();
         }

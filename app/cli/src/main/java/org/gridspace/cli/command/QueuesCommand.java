@@ -1,6 +1,8 @@
 package org.gridspace.cli.command;
 
 import java.util.List;
+import org.gridspace.admin.action.QueueActions;
+import org.gridspace.admin.action.UnknownSubject;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.ClaimLimit;
 import org.gridspace.admin.space.SpaceOverview;
@@ -8,10 +10,7 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceClients;
 import org.gridspace.entry.EntryType;
-import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,18 +70,11 @@ public final class QueuesCommand extends LookupCommand {
         private String className;
 
         /** @param state the words that describe the class afterwards */
-        final int apply(Throttle.Kind kind, int claims, long periodMillis, String state) throws Exception {
+        final int apply(Throttle.Kind kind, ClaimLimit limit, String state) throws Exception {
             refuseArgumentsBefore(spec());
             try (GridLookup grid = network.lookup(space, this);
                     SpaceClient client = grid.connect(space)) {
-                KnownEntryTypes types = KnownEntryTypes.awaitNamed(client, className, 0);
-                if (types.named(className).contains(EntryType.ANY)) {
-                    throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
-                } else if (types.named(className).isEmpty() && !isThrottled(client)) {
-                    throw new CommandFailedException(
-                            ExitCode.FAILED, "the space has no class " + className + types.hint(className));
-                }
-                SpaceClients.throttle(client, className, kind, claims, periodMillis);
+                throttle(client, kind, limit);
             }
             out().println(
                             output.json()
@@ -93,9 +85,19 @@ public final class QueuesCommand extends LookupCommand {
         }
 
         /** A program can pause or limit a class before the space knows it. */
-        private boolean isThrottled(SpaceClient client) throws Exception {
-            return client.queries().look(new Question.Flows(), Answer.Flows.class).get().throttles().stream()
-                    .anyMatch(each -> each.className().equals(className));
+        private void throttle(SpaceClient client, Throttle.Kind kind, ClaimLimit limit) throws Exception {
+            if (className.equals(EntryType.ANY.className())) {
+                throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
+            }
+            try {
+                new QueueActions(client).throttle(className, kind, limit);
+            } catch (UnknownSubject e) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "the space has no class " + className
+                                + KnownEntryTypes.awaitNamed(client, className, 0)
+                                        .hint(className));
+            }
         }
     }
 
@@ -107,7 +109,7 @@ public final class QueuesCommand extends LookupCommand {
     public static final class Pause extends Change {
         @Override
         public Integer call() throws Exception {
-            return apply(Throttle.Kind.PAUSE, 0, 0, "paused");
+            return apply(Throttle.Kind.PAUSE, ClaimLimit.NONE, "paused");
         }
     }
 
@@ -116,7 +118,7 @@ public final class QueuesCommand extends LookupCommand {
     public static final class Resume extends Change {
         @Override
         public Integer call() throws Exception {
-            return apply(Throttle.Kind.RESUME, 0, 0, "not paused");
+            return apply(Throttle.Kind.RESUME, ClaimLimit.NONE, "not paused");
         }
     }
 
@@ -134,7 +136,7 @@ public final class QueuesCommand extends LookupCommand {
             ClaimLimit limit = UsageErrors.validate(() -> ClaimLimit.parse(rate));
             String state =
                     limit.claims() == 0 ? "not limited" : "limited to " + limit.claims() + " per " + limit.period();
-            return apply(Throttle.Kind.LIMIT, limit.claims(), limit.periodMillis(), state);
+            return apply(Throttle.Kind.LIMIT, limit, state);
         }
     }
 }

@@ -1,11 +1,10 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.admin.action.QueueActions;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
-import org.gridspace.client.SpaceClients;
-import org.gridspace.client.TypedSpace;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.common.QuantityFormat;
-import org.gridspace.wire.ClaimRequest.EndDelay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Option;
         header = "Stop retrying entries, and make them dead.",
         description =
                 "Make the matching entries dead that wait for their next attempt or are postponed, and print their"
-                        + " number. They keep their reasons, and `dead --retry` revives them. An entry that a consumer holds"
+                        + " number. They keep their reasons, and `dead --revive` revives them. An entry that a consumer holds"
                         + " at that moment stays as it is.")
 public final class QueuesGiveUpCommand extends QueryCommand {
     @Option(
@@ -38,8 +37,8 @@ public final class QueuesGiveUpCommand extends QueryCommand {
     }
 
     @Override
-    void apply(TypedSpace typed, Query<?> query) {
-        long count = SpaceClients.endDelays(typed, query, EndDelay.Kind.GIVE_UP);
+    void apply(SpaceClient client, Query<?> query) {
+        long count = new QueueActions(client).giveUp(query);
         if (output.json()) {
             Json.print(out(), Json.object("givenUp", count));
         } else {

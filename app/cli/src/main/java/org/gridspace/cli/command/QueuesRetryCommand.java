@@ -1,12 +1,11 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.admin.action.QueueActions;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
-import org.gridspace.client.SpaceClients;
-import org.gridspace.client.TypedSpace;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
-import org.gridspace.wire.ClaimRequest.EndDelay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,11 +26,10 @@ public final class QueuesRetryCommand extends QueryCommand {
     }
 
     @Override
-    void apply(TypedSpace typed, Query<?> query) {
+    void apply(SpaceClient client, Query<?> query) {
         boolean isWholeClass = conditions().conditions().isEmpty() && !className.equals(EntryType.ANY.className());
-        long count = isWholeClass
-                ? SpaceClients.retry(typed, className)
-                : SpaceClients.endDelays(typed, query, EndDelay.Kind.RETRY);
+        var actions = new QueueActions(client);
+        long count = isWholeClass ? actions.retry(className) : actions.retry(query);
         if (output.json()) {
             Json.print(out(), Json.object("class", className, "state", "retried now", "retried", count));
         } else {

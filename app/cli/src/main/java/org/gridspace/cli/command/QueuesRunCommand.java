@@ -1,11 +1,12 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.admin.action.QueueActions;
+import org.gridspace.admin.action.UnknownSubject;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Schedule;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceClients;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,10 +29,10 @@ public final class QueuesRunCommand extends OneSpaceCommand {
         }
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
-            if (!SpaceClients.runSchedule(SpaceClients.typed(client), schedule)) {
-                throw new CommandFailedException(
-                        ExitCode.FAILED, "the space has no schedule '" + schedule + "'; `gridspace queues` lists them");
-            }
+            new QueueActions(client).runSchedule(schedule);
+        } catch (UnknownSubject e) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED, "the space has no schedule '" + schedule + "'; `gridspace queues` lists them");
         }
         if (output.json()) {
             Json.print(out(), Json.object("schedule", schedule, "state", "due"));

@@ -2,7 +2,8 @@ package org.gridspace.cli.command;
 
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
-import org.gridspace.client.TypedSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
 import org.gridspace.common.QuantityFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,8 +34,8 @@ public final class RemoveCommand extends QueryCommand {
     }
 
     @Override
-    void apply(TypedSpace typed, Query<?> query) {
-        long count = typed.remove(query);
+    void apply(SpaceClient client, Query<?> query) {
+        long count = SpaceClients.typed(client).remove(query);
         if (output.json()) {
             Json.print(out(), Json.object("removed", count));
         } else {

@@ -3,6 +3,7 @@ package org.gridspace.admin.entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gridspace.admin.action.QueueActions;
 import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.admin.field.FieldValueFormat;
 import org.gridspace.admin.field.RowFields;
@@ -38,7 +39,7 @@ public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
 
     /** Returns the form for an entry. Blocks. */
     public static EntryForm of(SpaceClient space, long entry) throws Exception {
-        RowFields source = SpaceEditor.inspect(space, entry);
+        RowFields source = new QueueActions(space).entry(entry);
         var encoder = new FieldEncoder(space, source.type());
         List<EntryType.Field> fields = source.type().fields();
         List<String> names = fields.stream().map(EntryType.Field::name).toList();

@@ -2,13 +2,11 @@ package org.gridspace.admin.entry;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -17,18 +15,17 @@ import net.jini.core.lease.Lease;
 import net.jini.core.lease.LeaseDeniedException;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.access.Right;
+import org.gridspace.admin.action.QueueActions;
 import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.admin.field.FullFieldValue;
 import org.gridspace.admin.field.RowFields;
 import org.gridspace.admin.job.JobCanceller;
 import org.gridspace.admin.job.JobSummary;
-import org.gridspace.admin.queue.ClaimLimit;
 import org.gridspace.admin.session.Answers;
 import org.gridspace.admin.session.ConsolePermissions;
 import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceClients;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
@@ -36,12 +33,9 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.TypeCount;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.FailureCause;
 import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
-import org.gridspace.wire.ClaimRequest;
-import org.gridspace.wire.ClaimRequest.EndDelay;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,7 +159,7 @@ public final class SpaceEditor {
         permission.require(Right.TAKE);
         permission.require(Right.WRITE);
         SpaceClient space = space();
-        RowFields source = inspect(space, entry);
+        RowFields source = actions().entry(entry);
         if (source.type().isJobEntry()) {
             throw new IllegalArgumentException("Entry #" + entry + " belongs to a job, so it cannot be edited.");
         }
@@ -173,7 +167,7 @@ public final class SpaceEditor {
         byte[] fields = encoder.change(packedFields(source.row()), changes).fields();
         long replacement = Answers.get(space.queries().replace(entry, fields));
         if (replacement == 0) {
-            Row.Hold hold = inspect(space, entry).row().hold();
+            Row.Hold hold = actions().entry(entry).row().hold();
             throw switch (hold.keeping()) {
                 case FREE, DELAYED, DEAD ->
                     new IllegalArgumentException("Entry #" + entry
@@ -206,107 +200,33 @@ public final class SpaceEditor {
         return Math.max(1, row.expiresMillis() - figures.nowMillis());
     }
 
+    /** Returns the actions on the queues, with the user's rights. */
+    public QueueActions actions() throws IOException {
+        return new QueueActions(space(), permission);
+    }
+
     /** Takes an entry out of the space. Fails if the entry is held or dead. */
     public void take(long entry) throws Exception {
-        permission.require(Right.TAKE);
-        Row.Hold hold = changeableEntry(entry).row().hold();
-        if (hold.keeping() != Row.Keeping.FREE && hold.keeping() != Row.Keeping.DELAYED) {
-            throw entryHeld(entry, hold, "taken");
-        }
-        try {
-            space().queries().leaseOf(entry).cancel();
-        } catch (UnknownLeaseException e) {
-            throw entryNotFound(entry);
+        if (!actions().removeWaiting(entry)) {
+            throw entryHeld(entry, actions().entry(entry).row().hold(), "taken");
         }
     }
 
     /** Makes an entry due that waits for a retry or is postponed. */
     public void retry(long entry) throws Exception {
-        endDelay(entry, EndDelay.Kind.ADVANCE);
+        requireChanged(entry, actions().retry(entry));
     }
 
     /** Makes an entry dead that waits for a retry or is postponed. */
     public void giveUp(long entry) throws Exception {
-        endDelay(entry, EndDelay.Kind.GIVE_UP);
+        requireChanged(entry, actions().giveUp(entry));
     }
 
-    private void endDelay(long entry, EndDelay.Kind kind) throws Exception {
-        permission.require(Right.TAKE);
-        SpaceClient space = space();
-        RowFields found = inspect(space, entry);
-        if (found.type().isBookkeeping()) {
-            throw new IllegalArgumentException(
-                    "Entry #" + entry + " belongs to Gridspace itself, so it was not changed.");
-        } else if (found.row().hold().reason().isEmpty()
-                || !Answers.get(space.queries().endDelay(entry, kind))) {
+    private static void requireChanged(long entry, boolean isChanged) {
+        if (!isChanged) {
             throw new IllegalArgumentException("Entry #" + entry
                     + " was not changed, because it neither waits for a retry nor is postponed at this moment.");
         }
-    }
-
-    /** Makes a schedule due once now. */
-    public void runSchedule(String name) throws Exception {
-        permission.require(Right.TAKE);
-        permission.require(Right.WRITE);
-        if (!SpaceClients.runSchedule(SpaceClients.typed(space()), name)) {
-            throw new IllegalArgumentException("The space has no schedule “" + name + "”.");
-        }
-    }
-
-    /** Describes dead entries as the user has seen them. An empty component matches anything. */
-    public record Seen(String className, String reason, String cause) {
-        private boolean matches(RowFields entry) {
-            String actual = entry.row().hold().reason();
-            return (className.isEmpty() || className.equals(entry.type().className()))
-                    && (reason.isEmpty() || reason.equals(actual))
-                    && (cause.isEmpty() || cause.equals(FailureCause.of(actual)));
-        }
-    }
-
-    /**
-     * Revives or removes those of the given entries that are still dead and as the user has seen them, and returns their
-     * number. Each entry is compared and then changed, in two requests.
-     */
-    public long revive(List<Long> entries, Seen seen, boolean removes) throws Exception {
-        permission.require(Right.TAKE);
-        if (!removes) {
-            permission.require(Right.WRITE);
-        }
-        SpaceClient space = space();
-        var changes = new ArrayList<CompletableFuture<Boolean>>();
-        for (long entry : entries) {
-            if (find(space, entry).filter(seen::matches).isPresent()) {
-                changes.add(space.queries().revive(entry, removes));
-            }
-        }
-        long changed = 0;
-        for (CompletableFuture<Boolean> change : changes) {
-            changed += Answers.get(change) ? 1 : 0;
-        }
-        return changed;
-    }
-
-    /** Pauses, resumes or limits the claims of a class that the space knows, and of its subclasses. */
-    public void throttle(String className, ClaimRequest.Throttle.Kind kind, ClaimLimit limit) throws Exception {
-        SpaceClient space = spaceWithQueue(className);
-        SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
-    }
-
-    /** Makes the entries of a class due that wait for a retry, and returns their number. */
-    public long retryAll(String className) throws Exception {
-        return SpaceClients.retry(SpaceClients.typed(spaceWithQueue(className)), className);
-    }
-
-    private SpaceClient spaceWithQueue(String className) throws IOException {
-        permission.require(Right.TAKE);
-        SpaceClient space = space();
-        boolean isKnown = poller.seen().queues().stream()
-                .anyMatch(each -> List.of(each.className(), each.pausedClass(), each.limitedClass())
-                        .contains(className));
-        if (className.isEmpty() || !isKnown) {
-            throw new IllegalArgumentException("The space has no queue of the class " + className + ".");
-        }
-        return space;
     }
 
     /** Renews the lease of an entry for the given duration from now. */
@@ -317,25 +237,15 @@ public final class SpaceEditor {
         try {
             lease.renew(leaseMillis);
         } catch (UnknownLeaseException | LeaseDeniedException e) {
-            throw entryNotFound(entry);
+            throw QueueActions.entryNotFound(entry);
         }
     }
 
     /** Returns an entry that exists and that the user may change. */
     private RowFields changeableEntry(long entry) throws Exception {
-        RowFields found = inspect(space(), entry);
+        RowFields found = actions().entry(entry);
         permission.requireToChange(found.type());
         return found;
-    }
-
-    /** Returns an entry that exists. */
-    static RowFields inspect(SpaceClient space, long entry) throws Exception {
-        return find(space, entry).orElseThrow(() -> entryNotFound(entry));
-    }
-
-    private static Optional<RowFields> find(SpaceClient space, long entry) throws Exception {
-        Answer.Page page = Answers.get(space.queries().look(new Question.Inspect(entry), Answer.Page.class));
-        return RowFields.in(space, page).stream().findFirst();
     }
 
     private IllegalArgumentException entryHeld(long entry, Row.Hold hold, String action) {
@@ -343,7 +253,7 @@ public final class SpaceEditor {
         String remedy = switch (hold.keeping()) {
             case TOKEN -> "It disappears when the owner releases the lock.";
             case UNCONFIRMED -> "Try again when that client's session has expired.";
-            case DEAD -> "Retry or remove it instead.";
+            case DEAD -> "Revive or remove it instead.";
             case FREE, DELAYED, WRITTEN, TAKEN, READ ->
                 "Wait for the transaction to end, or abort it." + STOP_CONSUMERS;
         };
@@ -396,11 +306,6 @@ public final class SpaceEditor {
             }
             throw e;
         }
-    }
-
-    private static IllegalArgumentException entryNotFound(long entry) {
-        return new IllegalArgumentException(
-                "Entry #" + entry + " no longer exists: it was taken, or its lease expired.");
     }
 
     /** A change to a space that may fail. */

@@ -1,5 +1,7 @@
 package org.gridspace.admin.finding;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 
@@ -50,6 +52,9 @@ public record Finding(
     /** The start of {@link #page} for dead entries. Their warnings are routine, so they come last. */
     public static final String DEAD_PAGE = "dead/";
 
+    /** A command in quotation marks, whose words may be quoted for a shell. */
+    private static final Pattern COMMAND = Pattern.compile("(“gridspace (?:'[^']*+'|\\\\'|[^'”])++)”");
+
     /** Returns a finding without a subject. */
     public static Finding of(String cause, String level, String title, String evidence, String remedy) {
         return new Finding(cause, level, title, evidence, remedy, "", "", "", "", 0);
@@ -85,6 +90,14 @@ public record Finding(
 
     public Finding inSpace(String name) {
         return new Finding(cause, level, title, evidence, remedy, name, page, className, state, entry);
+    }
+
+    /** Adds the options that find the grid to each command of the remedy, so that the command runs as printed. */
+    public Finding withCommandOptions(String options) {
+        String completed = options.isEmpty()
+                ? remedy
+                : COMMAND.matcher(remedy).replaceAll("$1 " + Matcher.quoteReplacement(options) + "”");
+        return new Finding(cause, level, title, evidence, completed, space, page, className, state, entry);
     }
 
     public Finding onPage(String path) {

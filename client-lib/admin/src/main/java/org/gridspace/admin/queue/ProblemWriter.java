@@ -5,6 +5,7 @@ import static org.gridspace.common.QuantityFormat.time;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.QueueRule.Symptom;
@@ -13,6 +14,7 @@ import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.FlowFigures.Failures;
 import org.gridspace.insight.Trend;
+import org.gridspace.wire.ClaimRequest.Throttle;
 
 /** Writes the title, the evidence and the remedy of a queue's problem. Immutable. */
 final class ProblemWriter {
@@ -141,13 +143,16 @@ final class ProblemWriter {
     }
 
     private String remedy(Symptom symptom) {
-        String retry = symptom.main().state() == AccountFigures.State.DEAD
-                ? queue.command("dead", name, " --retry")
-                : queue.command("queues retry", figures.className(), "");
+        String retry = queue.command("queues retry", figures.className(), "");
+        String revive = queue.command("dead", figures.className(), " --revive");
+        String again = symptom.main().state() == AccountFigures.State.DEAD
+                ? "revive the entries with " + revive
+                : "retry the entries with " + retry
+                        + (figures.sizes().dead() > 0 ? ", and revive the dead ones with " + revive : "");
         return switch (symptom.cause()) {
-            case RELEASE -> "Roll back or correct the program, and then retry the entries with " + retry + ".";
+            case RELEASE -> "Roll back or correct the program, and then " + again + ".";
             case FAILING ->
-                "Correct the program or what it depends on, and then retry the entries with " + retry
+                "Correct the program or what it depends on, and then " + again
                         + ". Pausing the class saves their attempts.";
             case UNWANTED -> "Start their consumer, or remove the entries.";
             case STALLED -> "A handler may hang, be slow or lack a worker. Look at its stack, and give it a timeout.";
@@ -160,7 +165,7 @@ final class ProblemWriter {
                                 : "");
             case LIMIT ->
                 "Raise the limit with "
-                        + queue.command("queues limit", figures.limit().className(), " RATE")
+                        + queue.command("queues limit", figures.limit().className(), " " + limitNeeded())
                         + ", or write fewer entries.";
             case BUSY -> "Add threads, slots or consumers." + slotsNeeded();
             case POISON ->
@@ -170,10 +175,19 @@ final class ProblemWriter {
                 "Retry them now with " + retry + ", or wait up to "
                         + time(figures.attempts().dueMillis() - queue.nowMillis()) + ".";
             case DEAD ->
-                "No program receives a dead entry until you retry it with " + retry
+                "No program receives a dead entry until you revive it with " + revive
                         + ". You can also edit or remove it.";
             case FULL -> throw new IllegalArgumentException("a full space is no finding of a queue");
         };
+    }
+
+    /** Returns a limit that is twice the rate of arrivals or twice the present limit, so that the backlog shrinks. */
+    private ClaimLimit limitNeeded() {
+        ClaimLimit now = queue.limit();
+        double arrivals = (double) figures.trend().inPerHour() * now.periodMillis() / TimeUnit.HOURS.toMillis(1);
+        return new ClaimLimit(
+                (int) Math.min(Throttle.MAX_CLAIMS, 2 * Math.max(now.claims(), Math.ceil(arrivals))),
+                now.periodMillis());
     }
 
     private String slotsNeeded() {

@@ -4,18 +4,22 @@ import static org.gridspace.common.QuantityFormat.count;
 import static org.gridspace.common.QuantityFormat.time;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.gridspace.admin.field.RowFields;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.bookkeeping.ScheduledTime;
+import org.gridspace.client.Schedule;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceQueries;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 
@@ -33,23 +37,50 @@ public record ScheduleSummary(String name, String times, long dueMillis, long le
     private static final int MAX_ALERTS = 3;
 
     /** Returns up to 256 schedules by name. */
-    public static List<ScheduleSummary> read(SpaceClient space, Collection<EntryType> types, long timeOfDayMillis)
-            throws Exception {
-        if (types.stream().noneMatch(type -> type.className().equals(ScheduledTime.class.getName()))) {
-            return List.of();
-        }
-        return RowFields.in(space, RowFields.page(space, ScheduledTime.class, 0, Question.MOST_LINES)).stream()
-                .map(entry -> {
-                    long due = Math.max(0, Objects.requireNonNullElse(entry.number("dueMillis"), 0L));
-                    return new ScheduleSummary(
-                            shown(Objects.requireNonNullElse(entry.text("name"), "")),
-                            timesOf(Objects.requireNonNullElse(entry.text("schedule"), "")),
-                            due,
-                            Math.max(0, due - timeOfDayMillis),
-                            failureOf(entry.row().hold()));
-                })
-                .sorted(Comparator.comparing(ScheduleSummary::name))
-                .toList();
+    public static CompletableFuture<List<ScheduleSummary>> read(SpaceClient space, long timeOfDayMillis) {
+        var all = new Question.Browse(
+                new Filter(ScheduledTime.class.getName(), List.of()), 0, false, Question.MOST_LINES);
+        return space.queries().look(all, Answer.Page.class).thenCompose(page -> {
+            var each =
+                    page.rows().stream().map(row -> whole(space.queries(), row)).toList();
+            return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
+                    .thenApply(done -> each.stream()
+                            .map(entry -> of(entry.join(), timeOfDayMillis))
+                            .sorted(Comparator.comparing(ScheduleSummary::name))
+                            .toList());
+        });
+    }
+
+    /** A list cuts long values off, so such an entry is read again. */
+    private static CompletableFuture<RowFields> whole(SpaceQueries space, Row listed) {
+        CompletableFuture<Row> row = listed.cells().stream().allMatch(cell -> cell.shown() == null || cell.isWhole())
+                ? CompletableFuture.completedFuture(listed)
+                : space.look(new Question.Inspect(listed.entry()), Answer.Page.class)
+                        .thenApply(page ->
+                                page.rows().isEmpty() ? listed : page.rows().getFirst());
+        return row.thenCombine(
+                space.typesOf(List.of(listed.type())),
+                (found, types) -> new RowFields(found, types.getOrDefault(found.type(), EntryType.ANY)));
+    }
+
+    private static ScheduleSummary of(RowFields entry, long timeOfDayMillis) {
+        long due = Math.max(0, Objects.requireNonNullElse(entry.number("dueMillis"), 0L));
+        return new ScheduleSummary(
+                Texts.shortened(Objects.requireNonNullElse(entry.text("name"), ""), Schedule.MAX_NAME_LENGTH),
+                timesOf(Objects.requireNonNullElse(entry.text("schedule"), "")),
+                due,
+                Math.max(0, due - timeOfDayMillis),
+                failureOf(entry.row().hold()));
+    }
+
+    /** Returns the time by which schedules are late. A schedule can follow its program's clock, so the host's clock alone does not decide. */
+    public static long nowMillis(long timeOfDayMillis) {
+        return Math.min(timeOfDayMillis, System.currentTimeMillis());
+    }
+
+    /** Returns the time for which the schedule has been due without writing its entry, or 0. */
+    public long lateMillis(long nowMillis) {
+        return Math.max(0, nowMillis - dueMillis);
     }
 
     /** Turns a stored text such as {@code every PT1H30M} into {@code every 1h 30m}. */
@@ -72,7 +103,7 @@ public record ScheduleSummary(String name, String times, long dueMillis, long le
     /** Returns alerts for the schedules that are late. */
     public static List<Finding> alerts(List<ScheduleSummary> schedules, long nowMillis) {
         List<Finding> late = schedules.stream()
-                .flatMap(each -> each.alert(nowMillis).stream())
+                .flatMap(each -> each.alert(each.lateMillis(nowMillis)).stream())
                 .toList();
         var alerts = new ArrayList<>(late.subList(0, Math.min(late.size(), MAX_ALERTS)));
         if (late.size() > MAX_ALERTS) {
@@ -82,12 +113,12 @@ public record ScheduleSummary(String name, String times, long dueMillis, long le
         return alerts;
     }
 
-    private Optional<Finding> alert(long nowMillis) {
-        return nowMillis - dueMillis < LATE_MILLIS
+    private Optional<Finding> alert(long lateMillis) {
+        return lateMillis < LATE_MILLIS
                 ? Optional.empty()
                 : Optional.of(Finding.of(
                         Finding.WARN,
-                        "The schedule “" + name + "” was due " + time(nowMillis - dueMillis)
+                        "The schedule “" + shown(name) + "” was due " + time(lateMillis)
                                 + " ago, and has not written its entry.",
                         failure.isEmpty()
                                 ? "Start a program that declares it, or remove it with TypedSpace.unschedule."

@@ -392,12 +392,11 @@ public final class SpacePoller implements AutoCloseable {
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
         problems.addAll(queues.asideAlerts(queued.queues()));
-        problems.addAll(queued.alerts());
+        queued.alerts().forEach(each -> problems.add(each.withCommandOptions(spaceDirectory.commandOptions())));
         long lagMillis = get(SpaceTimeLag.readMillis(space));
         long timeOfDay = figures.nowMillis() + lagMillis;
-        List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
-        // A schedule can follow its program's clock, so it is not late by the host's clock alone.
-        problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
+        List<ScheduleSummary> schedules = get(ScheduleSummary.read(space, timeOfDay));
+        problems.addAll(ScheduleSummary.alerts(schedules, ScheduleSummary.nowMillis(timeOfDay)));
         boolean isFull = problems.stream().anyMatch(alert -> alert.cause().equals(QueueCause.FULL.word()));
         forecast.add(
                 figures.nowMillis(), room.stored(), figures.diskFree(), classes, queued.classesWithProblems(), isFull);

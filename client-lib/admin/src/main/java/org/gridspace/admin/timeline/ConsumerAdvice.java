@@ -35,12 +35,13 @@ final class ConsumerAdvice {
             adapted.add(Advice.of(advice.cause(), advice.title(), advice.evidence(), remedy));
         }
         if (!job.isOpen() && job.failed() > 0) {
-            adapted.add(Advice.of(
-                    Advice.FAILED_ATTEMPTS,
-                    "The consumer has stopped, and " + count(job.failed()) + " of "
-                            + count(job.submitted(), "attempt", "attempts") + " failed.",
-                    "A failed entry stays in its space until an attempt succeeds, and is dead after its last attempt.",
-                    "Run “gridspace dead” to see which entries are dead, and why. Its option --retry revives them."));
+            adapted.add(
+                    Advice.of(
+                            Advice.FAILED_ATTEMPTS,
+                            "The consumer has stopped, and " + count(job.failed()) + " of "
+                                    + count(job.submitted(), "attempt", "attempts") + " failed.",
+                            "A failed entry stays in its space until an attempt succeeds, and is dead after its last attempt.",
+                            "Run “gridspace dead” to see which entries are dead, and why. Its option --revive makes them ready again."));
         }
         return adapted;
     }

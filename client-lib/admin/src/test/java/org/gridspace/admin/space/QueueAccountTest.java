@@ -324,7 +324,7 @@ class QueueAccountTest {
         claim(ORDERS).reject("no \033[2Jstreet" + "x".repeat(900));
         assertThat(sight.refresh().alerts()).singleElement().satisfies(alert -> {
             assertThat(alert.title()).contains("Order #1 is dead", "street").hasSizeLessThan(120);
-            assertThat(alert.more()).contains(" Order --retry").doesNotContain("\033");
+            assertThat(alert.more()).contains("Order' --revive").doesNotContain("\033");
             assertThat(alert.page()).isEqualTo("dead/" + Order.class.getName());
         });
 

@@ -186,13 +186,13 @@ class QueueFlowTest {
         var member = new Member("lab", "ken", Set.of(Role.USER), "ken");
         var reader = new SpaceEditor(sight, new ConsolePermissions(member, Set.of(Right.READ, Right.WRITE), "shop"));
         var editor = new SpaceEditor(sight);
-        assertThatThrownBy(() -> reader.throttle(order, Throttle.Kind.PAUSE, ClaimLimit.NONE))
+        assertThatThrownBy(() -> reader.actions().throttle(order, Throttle.Kind.PAUSE, ClaimLimit.NONE))
                 .isInstanceOf(PolicyDenied.class);
-        assertThatThrownBy(() -> editor.throttle("java.lang.Object", Throttle.Kind.PAUSE, ClaimLimit.NONE))
+        assertThatThrownBy(() -> editor.actions().throttle("java.lang.Object", Throttle.Kind.PAUSE, ClaimLimit.NONE))
                 .hasMessageContaining("no queue");
 
-        editor.throttle(order, Throttle.Kind.PAUSE, ClaimLimit.NONE);
-        editor.throttle(order, Throttle.Kind.LIMIT, ClaimLimit.parse("100/90s"));
+        editor.actions().throttle(order, Throttle.Kind.PAUSE, ClaimLimit.NONE);
+        editor.actions().throttle(order, Throttle.Kind.LIMIT, ClaimLimit.parse("100/90s"));
 
         assertThat(queue(Order.class).account().count("paused")).isEqualTo(2);
         assertThat(queue(Order.class).limit()).isEqualTo("100/90s");

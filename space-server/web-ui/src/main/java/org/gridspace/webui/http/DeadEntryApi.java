@@ -4,11 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gridspace.admin.action.QueueActions;
+import org.gridspace.admin.action.SeenDeath;
 import org.gridspace.admin.entry.SpaceEditor;
 import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.client.SpaceClient;
@@ -29,37 +35,67 @@ final class DeadEntryApi {
     record Page(String spaceId, List<Group> groups, long reached, boolean end) {}
 
     /**
-     * The dead entries with one reason, or with one cause and the reason of the newest. Both are empty for the remaining entries.
+     * The dead entries with one reason, or with one cause and the reason of the newest.
      *
      * @param diedMillis the time of each entry's death; 0 if unknown
+     * @param messages the same entries by their messages
      */
-    record Group(String reason, String cause, List<Long> entries, List<Long> diedMillis) {}
+    record Group(String reason, String cause, List<Long> entries, List<Long> diedMillis, List<Message> messages) {}
+
+    /** The dead entries with one message, and that message without its values. */
+    record Message(String text, String pattern, List<Long> entries) {}
+
+    private record Death(long entry, long millis, String reason, String cause, String message) {}
 
     static CompletableFuture<Page> list(SpacePoller poller, long type, Map<String, List<String>> query)
             throws IOException {
         long after = ConsoleApi.number(query.getOrDefault("after", List.of("0")).get(0));
         int typeId = (int) Math.min(Integer.MAX_VALUE, type);
         SpaceClient space = poller.space();
-        String spaceId = space.address().spaceId().toString();
-        if (List.of("cause").equals(query.get("by"))) {
-            return space.queries()
-                    .look(new Question.Deaths(typeId, after), Answer.Deaths.class)
-                    .thenApply(deaths ->
-                            page(spaceId, deaths.page(), deaths.diedMillis().iterator()));
-        }
+        Function<Death, String> key = List.of("cause").equals(query.get("by")) ? Death::cause : Death::reason;
         return space.queries()
-                .look(new Question.Dead(typeId, after), Answer.Dead.class)
-                .thenApply(dead -> page(spaceId, dead, Collections.emptyIterator()));
+                .look(new Question.Deaths(typeId, after), Answer.Deaths.class)
+                .thenApply(page -> new Page(
+                        space.address().spaceId().toString(),
+                        grouped(deathsOf(page), key).map(DeadEntryApi::group).toList(),
+                        page.reached(),
+                        page.end()));
     }
 
-    private static Page page(String spaceId, Answer.Dead dead, Iterator<Long> diedMillis) {
-        var groups = new ArrayList<Group>();
-        for (Answer.DeadGroup group : dead.groups()) {
-            var times = new ArrayList<Long>();
-            group.entries().forEach(entry -> times.add(diedMillis.hasNext() ? diedMillis.next() : 0));
-            groups.add(new Group(group.reason(), FailureCause.of(group.reason()), group.entries(), times));
+    /** Returns the deaths of a page by entry number. */
+    private static List<Death> deathsOf(Answer.Deaths page) {
+        Iterator<Long> millis = page.diedMillis().iterator();
+        var deaths = new ArrayList<Death>();
+        for (Answer.DeadGroup group : page.groups()) {
+            String cause = FailureCause.of(group.reason());
+            String message = FailureCause.messageOf(group.reason());
+            group.entries()
+                    .forEach(entry -> deaths.add(new Death(entry, millis.next(), group.reason(), cause, message)));
         }
-        return new Page(spaceId, groups, dead.reached(), dead.end());
+        deaths.sort(Comparator.comparingLong(Death::entry));
+        return deaths;
+    }
+
+    private static Stream<List<Death>> grouped(List<Death> deaths, Function<Death, String> key) {
+        return deaths.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream();
+    }
+
+    private static Group group(List<Death> deaths) {
+        List<Message> messages = grouped(deaths, Death::message)
+                .map(same -> new Message(
+                        same.getFirst().message(),
+                        FailureCause.patternOf(same.getFirst().reason()),
+                        same.stream().map(Death::entry).toList()))
+                .toList();
+        return new Group(
+                deaths.getLast().reason(),
+                deaths.getLast().cause(),
+                deaths.stream().map(Death::entry).toList(),
+                deaths.stream().map(Death::millis).toList(),
+                messages);
     }
 
     static CompletableFuture<?> change(SpaceEditor editor, boolean removes, JsonNode body) {
@@ -72,9 +108,13 @@ final class DeadEntryApi {
             throw new HttpStatusException(
                     HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
         }
-        var seen = new SpaceEditor.Seen(text(body, "class"), text(body, "reason"), text(body, "cause"));
+        var seen = new SeenDeath(text(body, "class"), text(body, "reason"), text(body, "cause"), text(body, "message"));
         SpaceEditor inSeenSpace = editor.onlyIn(text(body, "spaceId"));
-        return SpaceEditor.call(() -> Map.of("changed", inSeenSpace.revive(entries, seen, removes)));
+        return SpaceEditor.call(() -> {
+            QueueActions space = inSeenSpace.actions();
+            List<Long> still = seen.among(entries, space);
+            return Map.of("changed", removes ? space.removeDead(still) : space.revive(still));
+        });
     }
 
     static String text(JsonNode body, String name) {

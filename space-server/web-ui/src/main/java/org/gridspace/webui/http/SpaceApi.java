@@ -245,21 +245,22 @@ final class SpaceApi {
         JsonNode body = request.body();
         ClaimLimit limit =
                 kind == Throttle.Kind.LIMIT ? ClaimLimit.parse(DeadEntryApi.text(body, "rate")) : ClaimLimit.NONE;
-        return SpaceEditor.execute(() -> editor.throttle(body.path("class").asText(), kind, limit));
+        return SpaceEditor.execute(
+                () -> editor.actions().throttle(body.path("class").asText(), kind, limit));
     }
 
     Object retryAll(ApiRequest request) throws IOException {
         SpaceEditor editor = editor(request);
-        return SpaceEditor.call(() -> editor.retryAll(DeadEntryApi.text(request.body(), "class")))
+        return SpaceEditor.call(() -> editor.actions().retry(DeadEntryApi.text(request.body(), "class")))
                 .thenApply(count -> Map.of("done", true, "changed", count));
     }
 
     Object runSchedule(ApiRequest request) throws IOException {
         SpaceEditor editor = editor(request);
-        return SpaceEditor.execute(() -> editor.runSchedule(DeadEntryApi.text(request.body(), "name")));
+        return SpaceEditor.execute(() -> editor.actions().runSchedule(DeadEntryApi.text(request.body(), "name")));
     }
 
-    Object retryDead(ApiRequest request) throws IOException {
+    Object reviveDead(ApiRequest request) throws IOException {
         return DeadEntryApi.change(editorOfAnySpace(request), false, request.body());
     }
 

@@ -2,6 +2,7 @@ package org.gridspace.webui.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
 import java.util.List;
@@ -131,11 +132,13 @@ class DeadEntryApiTest {
     }
 
     @Test
-    void list_ofTooManyReasons_collectsTheRest() throws Exception {
-        for (int i = 0; i < 102; i++) {
+    void list_ofManyReasons_continuesOnTheNextPage() throws Exception {
+        for (int i = 0; i < 258; i++) {
             claim().reject("reason " + i);
         }
-        assertThat(reasons(0)).hasSize(101).endsWith(new Answer.DeadGroup("", List.of(101L, 102L)));
+        assertThat(list(0)).returns(256L, DeadEntryApi.Page::reached).returns(false, DeadEntryApi.Page::end);
+        assertThat(reasons(0)).hasSize(256);
+        assertThat(reasons(256)).extracting(Answer.DeadGroup::reason).containsExactly("reason 256", "reason 257");
     }
 
     @Test
@@ -155,6 +158,32 @@ class DeadEntryApiTest {
                 .allMatch(millis -> millis > seen.now() - LONG.toMillis() && millis <= seen.now());
         assertThat(change("remove", "[1,2,3],\"cause\":\"no stock of …\"", Right.TAKE))
                 .isEqualTo(Map.of("changed", 2L));
+    }
+
+    @Test
+    void list_byCause_tellsTheMessagesOfOneCauseApart_andAChangeChecksTheMessage() throws Exception {
+        for (String message :
+                List.of("503: unavailable", "503: unavailable", "400: card 17 is invalid", "400: card 18 is invalid")) {
+            claim().reject("java.io.IOException: " + message + ", at Shop.pay:12");
+        }
+
+        var groups = DeadEntryApi.list(sight, sight.refresh().classes().get(0).type(), Map.of("by", List.of("cause")))
+                .get()
+                .groups();
+
+        String invalid = "java.io.IOException: 400: card … is invalid";
+        assertThat(groups).hasSize(1);
+        assertThat(groups.get(0).messages())
+                .extracting(DeadEntryApi.Message::pattern, DeadEntryApi.Message::entries)
+                .containsExactly(
+                        tuple("java.io.IOException: 503: unavailable", List.of(1L, 2L)),
+                        tuple(invalid, List.of(3L)),
+                        tuple(invalid, List.of(4L)));
+        assertThat(change("remove", "[1,2,3,4],\"message\":\"" + invalid.replace("…", "17") + "\"", Right.TAKE))
+                .isEqualTo(Map.of("changed", 1L));
+        assertThat(change("remove", "[1,2,3,4],\"message\":\"" + invalid + "\"", Right.TAKE))
+                .isEqualTo(Map.of("changed", 1L));
+        assertThat(space.dead(ORDERS)).hasSize(2);
     }
 
     @Test
@@ -188,8 +217,8 @@ class DeadEntryApiTest {
             assertThatThrownBy(() -> editor.retry(entry)).hasMessageContaining("was not changed");
             assertThatThrownBy(() -> editor.giveUp(entry)).hasMessageContaining("was not changed");
         }
-        assertThat(editor.retryAll(Order.class.getName())).isOne();
+        assertThat(editor.actions().retry(Order.class.getName())).isOne();
         assertThat(space.contents(ORDERS)).containsExactly(new Order(1), new Order(4));
-        assertThatThrownBy(() -> editor.runSchedule("daily")).hasMessageContaining("no schedule");
+        assertThatThrownBy(() -> editor.actions().runSchedule("daily")).hasMessageContaining("no schedule");
     }
 }

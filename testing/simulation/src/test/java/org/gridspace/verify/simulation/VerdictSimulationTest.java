@@ -41,6 +41,8 @@ class VerdictSimulationTest {
             problems.allMatch(problem ->
                             concerns(problem, fault) && problem.cause().equals(fault.cause))
                     .hasSizeBetween(reading.millis() < NAMED_WITHIN_MILLIS ? 0 : 1, 1);
+            problems.filteredOn(problem -> problem.cause().equals("limit"))
+                    .allMatch(problem -> problem.remedy().matches(".*“gridspace queues limit \\S+ \\S+ \\d+/\\w+”.*"));
         } else if (reading.phase() == Phase.REPAIRED && reading.millis() < GONE_WITHIN_MILLIS) {
             problems.allMatch(problem -> concerns(problem, fault)
                     && (problem.cause().equals(fault.cause) || isAftermath(problem.cause(), fault.cause)));

@@ -187,7 +187,7 @@ class SpringServiceIT {
         assertThat(dead).contains(Refund.class.getName()).doesNotContain("Visa");
 
         String entry = "{\"entry\": " + new ObjectMapper().readTree(dead).at("/entries/0/entry") + "}";
-        assertThat(call("/actuator/gridspace/retry", entry).body()).isEqualTo("{\"changed\":1}");
+        assertThat(call("/actuator/gridspace/revive", entry).body()).isEqualTo("{\"changed\":1}");
         assertThat(call("/actuator/gridspace/dead", "").body()).isEqualTo("{\"entries\":[]}");
     }
 

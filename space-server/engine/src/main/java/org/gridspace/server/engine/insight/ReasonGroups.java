@@ -12,7 +12,7 @@ import org.gridspace.insight.FlowFigures.Failures;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
 
-/** Groups reasons by their {@link FailureCause} during one query, at a bounded cost. */
+/** Groups reasons by their {@link FailureCause} and the pattern of their message during one query, at a bounded cost. */
 final class ReasonGroups {
     /** Beyond this many different reasons, only equal ones count as alike. */
     private static final int MAX_REASONS = 400;
@@ -26,7 +26,7 @@ final class ReasonGroups {
 
     String of(String reason) {
         return known.size() < MAX_REASONS
-                ? known.computeIfAbsent(reason, FailureCause::of)
+                ? known.computeIfAbsent(reason, each -> FailureCause.of(each) + "\n" + FailureCause.patternOf(each))
                 : known.getOrDefault(reason, reason);
     }
 

@@ -56,10 +56,8 @@ public final class SpaceInspector {
             return HistoryScan.of(history, state, metadata);
         } else if (question instanceof Question.Explain explain) {
             return InspectionTask.thorough(() -> explainer(metadata).explain(explain, rowFactory));
-        } else if (question instanceof Question.Dead dead) { // queued, so that the time budget applies
-            return InspectionTask.thorough(() -> InspectionTask.answered(DeadEntryPage.byReason(state, dead)));
-        } else if (question instanceof Question.Deaths deaths) {
-            return InspectionTask.thorough(() -> InspectionTask.answered(DeadEntryPage.byCause(state, deaths)));
+        } else if (question instanceof Question.Deaths deaths) { // queued, so that the time budget applies
+            return InspectionTask.thorough(() -> InspectionTask.answered(DeadEntryPage.of(state, deaths)));
         } else if (question instanceof Question.Foresee foresee) {
             return InspectionTask.thorough(() -> explainer(metadata).explainHypothetical(foresee, rowFactory));
         } else if (question instanceof Question.Load load) {

@@ -1,0 +1,168 @@
+package org.gridspace.admin.action;
+
+import java.rmi.RemoteException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import net.jini.core.lease.UnknownLeaseException;
+import org.gridspace.access.Right;
+import org.gridspace.admin.field.RowFields;
+import org.gridspace.admin.queue.ClaimLimit;
+import org.gridspace.admin.session.ConsolePermissions;
+import org.gridspace.client.Query;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
+import org.gridspace.wire.ClaimRequest.EndDelay;
+import org.gridspace.wire.ClaimRequest.Throttle;
+
+/**
+ * Changes the queues of a space. To <em>retry</em> makes an entry due that waits for its next attempt, and keeps its count of failures. To
+ * <em>revive</em> gives a dead entry all its attempts again. A class name includes the subclasses. Each method blocks, and throws {@link
+ * UnknownSubject} if its subject does not exist. Thread-safe.
+ *
+ * @param user the rights of the user, who may have fewer than this process
+ */
+public record QueueActions(SpaceClient space, ConsolePermissions user) {
+    /** Creates the actions with the rights of this process. */
+    public QueueActions(SpaceClient space) {
+        this(space, ConsolePermissions.AS_THIS_PROCESS);
+    }
+
+    /** Returns whether a type is one of the user's, and not one with which Gridspace keeps jobs or schedules. */
+    public static boolean isOfTheApplication(EntryType type) {
+        return !type.isJobEntry() && !type.isBookkeeping();
+    }
+
+    /** Checks that the space has a class, or has paused or limited it before its first entry was written. */
+    public void requireQueue(String className) {
+        boolean hasEntries = !className.equals(EntryType.ANY.className())
+                && space.census().join().stream()
+                        .anyMatch(each ->
+                                isOfTheApplication(each.type()) && each.type().isOrExtends(className));
+        if (!hasEntries
+                && space.queries().throttles().join().stream()
+                        .noneMatch(each -> each.className().equals(className))) {
+            throw new UnknownSubject(
+                    "The space has no queue of that class. Give the full name from the list of queues.");
+        }
+    }
+
+    /** Pauses, resumes or limits the claims of a class. */
+    public void throttle(String className, Throttle.Kind kind, ClaimLimit limit) {
+        user.require(Right.TAKE);
+        requireQueue(className);
+        SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
+    }
+
+    /** Retries the failed entries of a class in all its versions, and returns their number. */
+    public long retry(String className) {
+        user.require(Right.TAKE);
+        requireQueue(className);
+        return SpaceClients.retry(SpaceClients.typed(space), className);
+    }
+
+    /** Retries the matching failed entries, and returns their number. */
+    public long retry(Query<?> query) {
+        return endDelays(query, EndDelay.Kind.RETRY);
+    }
+
+    /** Retries an entry. Returns false unless it waits for a retry or is postponed. */
+    public boolean retry(long entry) {
+        return endDelay(entry, EndDelay.Kind.ADVANCE);
+    }
+
+    /** Makes the matching entries dead that wait for a retry or are postponed, and returns their number. */
+    public long giveUp(Query<?> query) {
+        return endDelays(query, EndDelay.Kind.GIVE_UP);
+    }
+
+    /** Makes an entry dead. Returns false unless it waits for a retry or is postponed. */
+    public boolean giveUp(long entry) {
+        return endDelay(entry, EndDelay.Kind.GIVE_UP);
+    }
+
+    private long endDelays(Query<?> query, EndDelay.Kind kind) {
+        user.require(Right.TAKE);
+        return SpaceClients.endDelays(SpaceClients.typed(space), query, kind);
+    }
+
+    private boolean endDelay(long entry, EndDelay.Kind kind) {
+        user.require(Right.TAKE);
+        RowFields found = entry(entry);
+        if (found.type().isBookkeeping()) {
+            throw new IllegalArgumentException(
+                    "Entry #" + entry + " belongs to Gridspace itself, so it was not changed.");
+        }
+        return !found.row().hold().reason().isEmpty()
+                && space.queries().endDelay(entry, kind).join();
+    }
+
+    /** Removes an entry that is free or delayed. Returns false if it is in another state. */
+    public boolean removeWaiting(long entry) throws RemoteException {
+        user.require(Right.TAKE);
+        RowFields found = entry(entry);
+        user.requireToChange(found.type());
+        Row.Keeping keeping = found.row().hold().keeping();
+        if (keeping != Row.Keeping.FREE && keeping != Row.Keeping.DELAYED) {
+            return false;
+        }
+        try {
+            space.queries().leaseOf(entry).cancel();
+            return true;
+        } catch (UnknownLeaseException e) {
+            throw entryNotFound(entry);
+        }
+    }
+
+    /** Revives those of the entries that are still dead, and returns their number. */
+    public long revive(List<Long> entries) {
+        user.require(Right.WRITE);
+        return endDeaths(entries, false);
+    }
+
+    /** Removes those of the entries that are still dead, and returns their number. */
+    public long removeDead(List<Long> entries) {
+        return endDeaths(entries, true);
+    }
+
+    /** Sends one request per entry, because a range of numbers could include an entry that has only just died. */
+    private long endDeaths(List<Long> entries, boolean removes) {
+        user.require(Right.TAKE);
+        List<CompletableFuture<Boolean>> changes = entries.stream()
+                .map(entry -> space.queries().revive(entry, removes))
+                .toList();
+        return changes.stream().filter(CompletableFuture::join).count();
+    }
+
+    /** Makes a schedule due once now, unless it already is. Its later times stay. */
+    public void runSchedule(String name) {
+        user.require(Right.TAKE);
+        user.require(Right.WRITE);
+        if (!SpaceClients.runSchedule(SpaceClients.typed(space), name)) {
+            throw new UnknownSubject("The space has no schedule of that name.");
+        }
+    }
+
+    /** Returns an entry that exists. */
+    public RowFields entry(long entry) {
+        return find(entry).orElseThrow(() -> entryNotFound(entry));
+    }
+
+    /** Returns an entry, unless it is gone. */
+    public Optional<RowFields> find(long entry) {
+        return space.queries().look(new Question.Inspect(entry), Answer.Page.class).join().rows().stream()
+                .findFirst()
+                .map(row -> new RowFields(
+                        row,
+                        space.queries().typesOf(List.of(row.type())).join().getOrDefault(row.type(), EntryType.ANY)));
+    }
+
+    /** Returns the exception for an entry that is gone. */
+    public static UnknownSubject entryNotFound(long entry) {
+        return new UnknownSubject("Entry #" + entry + " no longer exists: it was taken, or its lease expired.");
+    }
+}
