@@ -14,7 +14,7 @@
   <Loggers>
     <Logger name="org.gridspace" level="${sys:gridspace.log.level:-WARN}"/>
     <!-- Operators always need to see a service's version, and changes to the replica hosts of a space and to its relay connection. -->
-    <Logger name="org.gridspace.cli.command.ServiceLifecycle" level="INFO"/>
+    <Logger name="org.gridspace.cli.command.service.ServiceLifecycle" level="INFO"/>
     <Logger name="org.gridspace.server.host.ReplicaSetReporter" level="INFO"/>
     <Logger name="org.gridspace.tracker.relay.RelayClient" level="INFO"/>
     <!-- The owner of a worker needs to see its sandbox level, and when it runs tasks and for whom. -->

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import org.gridspace.cli.command.NodeSettings;
+import org.gridspace.cli.command.service.NodeSettings;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

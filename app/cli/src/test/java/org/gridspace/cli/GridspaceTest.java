@@ -308,6 +308,6 @@ class GridspaceTest {
         Ran ran = Ran.gridspace("worker", NOBODY, "--policy", "/nowhere/strict.policy", "--verbose");
         assertThat(ran.errorLines())
                 .startsWith("gridspace worker: policy file not found: /nowhere/strict.policy; check the path");
-        assertThat(ran.err()).contains("\tat org.gridspace.cli.command.WorkerCommand.call");
+        assertThat(ran.err()).contains("\tat org.gridspace.cli.command.service.WorkerCommand.call");
     }
 }

@@ -32,7 +32,7 @@ public abstract class BaseCommand implements Callable<Integer> {
     }
 
     /** Suppresses warnings, for commands in which they are expected. Must be called before anything is logged. */
-    final void logErrorsOnly() {
+    public final void logErrorsOnly() {
         if (System.getProperty(LOG_LEVEL) == null) {
             System.setProperty(LOG_LEVEL, "ERROR");
         }
@@ -48,23 +48,23 @@ public abstract class BaseCommand implements Callable<Integer> {
     }
 
     /** Returns the writer for results and READY lines. Nothing else may be written to it. */
-    final PrintWriter out() {
+    public final PrintWriter out() {
         return spec.commandLine().getOut();
     }
 
     /** Returns the writer for errors and progress messages. */
-    PrintWriter err() {
+    public PrintWriter err() {
         return spec.commandLine().getErr();
     }
 
     /** Prints a warning after the command's name. */
-    final void warn(String text) {
+    public final void warn(String text) {
         err().println(spec.qualifiedName() + ": " + Texts.cleanedLines(text, text.length()));
         err().flush();
     }
 
     /** Returns picocli's model of this command. */
-    final CommandSpec spec() {
+    public final CommandSpec spec() {
         return spec;
     }
 }

@@ -7,7 +7,7 @@ import org.gridspace.discovery.GridNetwork;
 import picocli.CommandLine.Option;
 
 /** Declares the options that select the bind address and the discovery groups. */
-class BindOptions {
+public class BindOptions {
     @Option(
             names = "--groups",
             paramLabel = "GROUP",
@@ -28,17 +28,17 @@ class BindOptions {
     private boolean insecureNetwork;
 
     /** Returns the discovery groups. The empty name stands for the public group. */
-    final List<String> groups() {
+    public final List<String> groups() {
         return groups.isEmpty() ? List.of("") : List.copyOf(groups);
     }
 
     /** Warns the operator of a service if {@code --insecure-network} is set. */
-    final void warnIfInsecure(PrintWriter err) {
+    public final void warnIfInsecure(PrintWriter err) {
         warnIf(insecureNetwork, err);
     }
 
     /** Prints the same warning for a service that does not use these options. */
-    static void warnIf(boolean isInsecure, PrintWriter err) {
+    public static void warnIf(boolean isInsecure, PrintWriter err) {
         if (isInsecure) {
             err.println("gridspace: --insecure-network: traffic is not encrypted, and anyone who can reach"
                     + " a port has full access; to secure the grid, run `gridspace keys init`");
@@ -47,12 +47,12 @@ class BindOptions {
     }
 
     /** Returns the address to bind to. */
-    final String host() {
+    public final String host() {
         return host;
     }
 
     /** Returns whether a non-loopback address is allowed without credentials. */
-    final boolean insecureNetwork() {
+    public final boolean insecureNetwork() {
         return insecureNetwork;
     }
 }

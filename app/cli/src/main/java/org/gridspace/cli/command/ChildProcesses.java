@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.gridspace.common.DurationParser;
 
 /** The settings that commands share for the processes that they start. Stateless. */
-final class ChildProcesses {
+public final class ChildProcesses {
     /** Set by the launcher if it has replaced {@code LC_ALL}. */
     private static final String LOCALE = "gridspace.each.locale";
 
@@ -20,7 +20,7 @@ final class ChildProcesses {
     private ChildProcesses() {}
 
     /** Parses an option that is a duration or a number of seconds. Also accepts GNU parallel's {@code .5}. */
-    static long millis(String option, String time) {
+    public static long millis(String option, String time) {
         Matcher fraction = FRACTION.matcher(time);
         String usual = fraction.matches()
                 ? new BigDecimal(fraction.group(1))
@@ -34,7 +34,7 @@ final class ChildProcesses {
     }
 
     /** Returns the changes to the environment that restore the user's locale. An empty value removes a variable. */
-    static Map<String, String> originalLocale() {
+    public static Map<String, String> originalLocale() {
         String locale = System.getProperty(LOCALE);
         return locale == null ? Map.of() : Map.of("LC_ALL", locale);
     }

@@ -1,7 +1,7 @@
 package org.gridspace.cli.command;
 
 /** Sets the client name under which spaces and inspection tools show this process. */
-final class ClientNameProperty {
+public final class ClientNameProperty {
     private static final String PROPERTY = "gridspace.name";
 
     private ClientNameProperty() {}
@@ -10,7 +10,7 @@ final class ClientNameProperty {
      * Names this process after the program that it runs, unless the user has set a name. Must be called before the
      * process connects to a space.
      */
-    static void setFromProgram(String command, String program) {
+    public static void setFromProgram(String command, String program) {
         if (("gridspace-" + command).equals(System.getProperty(PROPERTY))) {
             String file = program.substring(program.lastIndexOf('/') + 1);
             System.setProperty(PROPERTY, file.replaceAll("\\.(java|jar)$", ""));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the resource
  */
-final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
+public final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     private static final Logger LOG = System.getLogger(CloseOnShutdown.class.getName());
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -37,7 +37,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     }
 
     /** Registers {@code resource} to be closed when the JVM shuts down. */
-    static <T extends AutoCloseable> CloseOnShutdown<T> of(T resource) {
+    public static <T extends AutoCloseable> CloseOnShutdown<T> of(T resource) {
         return hooked(new CloseOnShutdown<>(resource, false));
     }
 
@@ -45,7 +45,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
      * Like {@link #of}, but also makes the process exit with code 0 on a signal, so that a service manager does not
      * report a failure.
      */
-    static <T extends AutoCloseable> CloseOnShutdown<T> withZeroExitCode(T resource) {
+    public static <T extends AutoCloseable> CloseOnShutdown<T> withZeroExitCode(T resource) {
         return hooked(new CloseOnShutdown<>(resource, true));
     }
 
@@ -55,12 +55,12 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
     }
 
     /** Sets a check that runs before the hook closes the resource. If it returns true, the process exits with a failure. */
-    void failAtExitIf(BooleanSupplier check) {
+    public void failAtExitIf(BooleanSupplier check) {
         failsAtExit = check;
     }
 
     /** Returns the resource. */
-    T get() {
+    public T get() {
         return resource;
     }
 
@@ -68,7 +68,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
      * Blocks forever if the JVM is shutting down; otherwise returns immediately. Called after a failure, so that errors
      * caused by the shutdown are not shown to the user.
      */
-    void blockIfShuttingDown() throws InterruptedException {
+    public void blockIfShuttingDown() throws InterruptedException {
         if (exiting) {
             new CountDownLatch(1).await();
         }

@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /** Asks the user at the terminal before a command does something that cannot be undone. */
-final class Confirmation {
+public final class Confirmation {
     private Confirmation() {}
 
     /**
@@ -13,7 +13,7 @@ final class Confirmation {
      *
      * @param asker the command or option that asks, for the usage error that occurs without a terminal
      */
-    static boolean ask(String asker, PrintWriter err, String consequences, String question) {
+    public static boolean ask(String asker, PrintWriter err, String consequences, String question) {
         Console terminal = System.console();
         if (terminal == null) {
             throw UsageErrors.of(asker + " cannot ask for confirmation without a terminal; add --yes");

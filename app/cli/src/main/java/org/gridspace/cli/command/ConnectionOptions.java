@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Declares the options with which short-lived commands find a tracker, including the connection timeout. */
-class ConnectionOptions extends NetworkOptions {
+public class ConnectionOptions extends NetworkOptions {
     @Option(
             names = "--connect-timeout",
             paramLabel = "TIME",
@@ -19,17 +19,17 @@ class ConnectionOptions extends NetworkOptions {
     private @Nullable String connectTimeout;
 
     @Override
-    boolean isService() {
+    public boolean isService() {
         return false;
     }
 
     /** Finds a tracker. A timeout fails the command with exit code 4. */
-    final TrackerLookup findTracker(PrintWriter err) throws InterruptedException {
+    public final TrackerLookup findTracker(PrintWriter err) throws InterruptedException {
         return TrackerLookup.open(network(), limit(), err);
     }
 
     /** Returns the lookup timeouts. */
-    final WaitLimit limit() {
+    public final WaitLimit limit() {
         String text = connectTimeout;
         return text == null
                 ? WaitLimit.standard()

@@ -5,13 +5,13 @@ import java.util.concurrent.ExecutionException;
 import org.gridspace.cli.outcome.FailureReport;
 
 /** Waits for the result of a future and unwraps its failure. */
-final class FutureAwaiter {
+public final class FutureAwaiter {
     private FutureAwaiter() {}
 
     /**
      * Returns the value of {@code future}, or throws the exception that it failed with, without the wrapper exceptions.
      */
-    static <T> T await(CompletableFuture<T> future) throws Exception {
+    public static <T> T await(CompletableFuture<T> future) throws Exception {
         try {
             return future.get();
         } catch (ExecutionException e) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses between the standing grid, which trackers list, and the local grids that this user's programs have started for
  * themselves. Local grids count only if no option names another grid or space. Confined to one thread.
  */
-final class GridFinder {
+public final class GridFinder {
     /** Time to wait for a tracker's first sign of life while a local grid is running. */
     private static final Duration BRIEF = Duration.ofMillis(1_500);
 
@@ -37,7 +37,7 @@ final class GridFinder {
 
     /** Returns the local grid for a command that needs one grid, or null if the command must use the standing grid. */
     @Nullable
-    LocalGridLookup localGrid(@Nullable String space) throws Exception {
+    public LocalGridLookup localGrid(@Nullable String space) throws Exception {
         if (selected != null) {
             return named(selected);
         }

@@ -11,7 +11,7 @@ import org.gridspace.jeri.SilenceLimit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the spaces and workers of one grid for a command. Confined to one thread. */
-interface GridLookup extends AutoCloseable {
+public interface GridLookup extends AutoCloseable {
     /** Returns the registered spaces. */
     List<FoundSpace> spaces() throws InterruptedException;
 

@@ -32,7 +32,7 @@ import org.gridspace.failure.GridUnavailable;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a snapshot of the jobs of a grid, oldest first, and finds a job by name or ID prefix. Immutable. */
-final class JobListing {
+public final class JobListing {
     private static final int SHORT_ID_LENGTH = 8;
     private static final int MAX_ADVISED = 40;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
@@ -42,11 +42,11 @@ final class JobListing {
     /** Whether every space that may have jobs has answered. */
     private final boolean isComplete;
 
-    JobListing(List<JobSummary> lines) {
+    public JobListing(List<JobSummary> lines) {
         this(lines, true);
     }
 
-    JobListing(List<JobSummary> lines, boolean isComplete) {
+    public JobListing(List<JobSummary> lines, boolean isComplete) {
         this.lines = List.copyOf(lines);
         this.isComplete = isComplete;
     }
@@ -102,7 +102,7 @@ final class JobListing {
     }
 
     /** Returns one line for each cause of a job's failures, which names the first tasks or elements. */
-    static List<String> failuresOf(JobSummary job, JobSearch search) throws InterruptedException {
+    public static List<String> failuresOf(JobSummary job, JobSearch search) throws InterruptedException {
         try {
             return job.work().failed() <= 0
                     ? List.of()
@@ -126,7 +126,7 @@ final class JobListing {
      *
      * @throws GridUnavailable if a space has not answered
      */
-    void requireComplete() {
+    public void requireComplete() {
         if (!isComplete) {
             throw new GridUnavailable(
                     "the result is unknown, because not every space answers; try again, or run `gridspace doctor`");
@@ -140,12 +140,12 @@ final class JobListing {
     }
 
     /** Returns all jobs. */
-    List<JobSummary> all() {
+    public List<JobSummary> all() {
         return lines;
     }
 
     /** Returns the shortest prefix of the job's ID, at least eight characters long, that no other job shares. */
-    String shortId(JobSummary job) {
+    public String shortId(JobSummary job) {
         String id = hex(job);
         int length = SHORT_ID_LENGTH;
         while (length < id.length() && isShared(id.substring(0, length), job)) {

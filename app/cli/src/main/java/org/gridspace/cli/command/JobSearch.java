@@ -18,7 +18,7 @@ import org.gridspace.failure.GridException;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the jobs of several grids, and keeps the lookups of these grids open. Confined to one thread. */
-final class JobSearch implements AutoCloseable {
+public final class JobSearch implements AutoCloseable {
     private final @Nullable String space;
     private final JobAdvisor advisor;
     private final Consumer<String> warnings;
@@ -72,19 +72,19 @@ final class JobSearch implements AutoCloseable {
     }
 
     /** Returns the jobs of all grids. */
-    JobListing listing() {
+    public JobListing listing() {
         return listing;
     }
 
     /** Returns the job that the user has named, and says which grid it is in, unless that is the standing grid. */
-    JobSummary choose(String typed) {
+    public JobSummary choose(String typed) {
         JobSummary chosen = listing.named(typed);
         localGridOf(chosen).ifPresent(this::announce);
         return chosen;
     }
 
     /** Says which local grids have been read, and whether they are the only ones. */
-    void announceLocalGrids() {
+    public void announceLocalGrids() {
         List<GridLookup> local =
                 grids.stream().filter(LocalGridLookup.class::isInstance).toList();
         local.forEach(
@@ -98,14 +98,14 @@ final class JobSearch implements AutoCloseable {
     }
 
     /** Returns the space of a listed job. */
-    RemoteSpace spaceOf(JobSummary job) throws InterruptedException {
+    public RemoteSpace spaceOf(JobSummary job) throws InterruptedException {
         return Objects.requireNonNull(gridsByJob.get(job.job()))
                 .awaitSpace(job.space())
                 .proxy();
     }
 
     /** Returns the residents of a listed job. Returns empty if it has none, or with a warning if they cannot be read. */
-    Optional<ResidentList> residentsOf(JobSummary job) throws InterruptedException {
+    public Optional<ResidentList> residentsOf(JobSummary job) throws InterruptedException {
         if (!job.isOpen()) {
             return Optional.empty();
         }
@@ -119,7 +119,7 @@ final class JobSearch implements AutoCloseable {
     }
 
     /** Returns the grid of a listed job, unless that is the standing grid. */
-    Optional<LocalGridLookup> localGridOf(JobSummary job) {
+    public Optional<LocalGridLookup> localGridOf(JobSummary job) {
         return gridsByJob.get(job.job()) instanceof LocalGridLookup local ? Optional.of(local) : Optional.empty();
     }
 

@@ -25,7 +25,7 @@ import org.gridspace.local.registry.LocalGridRegistry;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches a grid that one of this user's programs has started for itself, without a tracker. Immutable. */
-record LocalGridLookup(LocalGridRecord grid) implements GridLookup {
+public record LocalGridLookup(LocalGridRecord grid) implements GridLookup {
     /** Returns the value of {@code --local} that selects only this grid. */
     String id() {
         return grid.space().spaceId().toString().split("-", 2)[0];

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Declares the option that selects one of the grids that this user's programs have started for themselves. */
-final class LocalGridOptions {
+public final class LocalGridOptions {
     @Option(
             names = "--local",
             paramLabel = "GRID",
@@ -15,7 +15,7 @@ final class LocalGridOptions {
     private @Nullable String selected;
 
     /** Returns the search for grids that this option and the given ones describe. */
-    GridFinder finder(NetworkOptions network, WaitLimit limit, BaseCommand command) {
+    public GridFinder finder(NetworkOptions network, WaitLimit limit, BaseCommand command) {
         if (selected != null && network.isSpecified()) {
             throw UsageErrors.of("--local cannot be combined with options that select another grid");
         }

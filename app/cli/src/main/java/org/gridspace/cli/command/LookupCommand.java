@@ -3,10 +3,10 @@ package org.gridspace.cli.command;
 import picocli.CommandLine.Mixin;
 
 /** Base class of the commands that look up a standing or local grid, and print their result as text or JSON. */
-abstract class LookupCommand extends BaseCommand {
+public abstract class LookupCommand extends BaseCommand {
     @Mixin
-    LookupOptions network;
+    public LookupOptions network;
 
     @Mixin
-    OutputOptions output;
+    public OutputOptions output;
 }

@@ -3,7 +3,7 @@ package org.gridspace.cli.command;
 import picocli.CommandLine.ITypeConverter;
 
 /** Converts a duration option to milliseconds. Only 0 needs no unit. */
-final class MillisecondsConverter implements ITypeConverter<Long> {
+public final class MillisecondsConverter implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
         // A negative number passes, so that the command can report the valid range.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Declares the options that locate a grid, for all commands that join or query one. */
-class NetworkOptions extends BindOptions {
+public class NetworkOptions extends BindOptions {
     @Option(
             names = "--tracker",
             paramLabel = "HOST:PORT",
@@ -38,7 +38,7 @@ class NetworkOptions extends BindOptions {
      * Returns the network that the options describe, always the same instance. An invalid or refused address fails the
      * command with exit code 2.
      */
-    final GridNetwork network() {
+    public final GridNetwork network() {
         GridNetwork known = network;
         if (known == null) {
             List<TrackerAddress> addresses = trackers();
@@ -58,21 +58,21 @@ class NetworkOptions extends BindOptions {
     }
 
     /** Returns the trackers that were specified explicitly. */
-    final List<TrackerAddress> trackers() {
+    public final List<TrackerAddress> trackers() {
         return trackers.stream()
                 .map(UsageErrors.checking("--tracker", TrackerAddress::parse))
                 .toList();
     }
 
     /** Returns this machine's node, if the command only queries a grid and the options do not select one. */
-    final Optional<NodeCard> node() {
+    public final Optional<NodeCard> node() {
         return isLocated() || isService()
                 ? Optional.empty()
                 : NodeCard.find().filter(card -> card.insecureNetwork() || !insecureNetwork());
     }
 
     /** Returns whether the command joins the grid as a member instead of only querying it. */
-    boolean isService() {
+    public boolean isService() {
         return true;
     }
 
@@ -92,12 +92,12 @@ class NetworkOptions extends BindOptions {
     }
 
     /** Returns whether a tracker or peer was specified explicitly. */
-    boolean isNamed() {
+    public boolean isNamed() {
         return !trackers.isEmpty() || !peers.isEmpty();
     }
 
     /** Returns whether any option says which grid is meant. */
-    final boolean isSpecified() {
+    public final boolean isSpecified() {
         return isLocated() || insecureNetwork();
     }
 
@@ -106,7 +106,7 @@ class NetworkOptions extends BindOptions {
     }
 
     /** Returns whether a node or this machine's credentials name a grid, so that its absence is a fault. */
-    final boolean expectsGrid() {
+    public final boolean expectsGrid() {
         return NodeCard.find().isPresent() || !network().trackers().isEmpty();
     }
 }

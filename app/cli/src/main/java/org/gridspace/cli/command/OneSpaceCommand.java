@@ -3,7 +3,7 @@ package org.gridspace.cli.command;
 import picocli.CommandLine.Parameters;
 
 /** Base class of the commands whose first argument names the space that they work on. */
-abstract class OneSpaceCommand extends LookupCommand {
+public abstract class OneSpaceCommand extends LookupCommand {
     @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    String space;
+    public String space;
 }

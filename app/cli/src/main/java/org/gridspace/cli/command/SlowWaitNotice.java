@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Tells the user what a command is waiting for if the wait lasts more than a few seconds. */
-final class SlowWaitNotice {
+public final class SlowWaitNotice {
     private static final int QUIET_SECONDS = 6;
 
     private SlowWaitNotice() {}
@@ -16,7 +16,7 @@ final class SlowWaitNotice {
      * @param what the rest of a sentence that starts with "Waiting for"
      * @return a future that the caller completes when the wait is over
      */
-    static CompletableFuture<Void> schedule(PrintWriter err, String what) {
+    public static CompletableFuture<Void> schedule(PrintWriter err, String what) {
         var over = new CompletableFuture<Void>();
         CompletableFuture.delayedExecutor(QUIET_SECONDS, TimeUnit.SECONDS).execute(() -> {
             if (!over.isDone()) {

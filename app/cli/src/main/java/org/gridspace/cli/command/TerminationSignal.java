@@ -6,11 +6,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /** Handles SIGTERM, which a shutdown hook cannot tell from Ctrl-C. Uses reflection, because javac warns of the JDK's only API for it. */
-final class TerminationSignal {
+public final class TerminationSignal {
     private TerminationSignal() {}
 
     /** Runs the action on a new thread at each SIGTERM, instead of exiting. Does nothing if this JVM does not allow that. */
-    static void handle(Runnable action) {
+    public static void handle(Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");

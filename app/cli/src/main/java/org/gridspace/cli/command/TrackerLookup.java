@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the trackers, spaces and members of a grid for a short-lived command. A lookup that times out fails the command
  * with exit code 4. Confined to one thread.
  */
-final class TrackerLookup implements GridLookup {
+public final class TrackerLookup implements GridLookup {
     private final GridNetwork network;
     private final GridSearch search;
     private final WaitLimit limit;
@@ -38,7 +38,8 @@ final class TrackerLookup implements GridLookup {
     }
 
     /** Finds a tracker, printing a notice to {@code err} if that takes long. */
-    static TrackerLookup open(GridNetwork network, WaitLimit limit, PrintWriter err) throws InterruptedException {
+    public static TrackerLookup open(GridNetwork network, WaitLimit limit, PrintWriter err)
+            throws InterruptedException {
         var found = SlowWaitNotice.schedule(err, "a tracker to answer " + GridSearch.where(network));
         try {
             return new TrackerLookup(network, GridSearch.open(network, limit), limit);
@@ -48,17 +49,17 @@ final class TrackerLookup implements GridLookup {
     }
 
     /** See {@link GridSearch#awaitAllTrackers}. */
-    void awaitAllTrackers() throws InterruptedException {
+    public void awaitAllTrackers() throws InterruptedException {
         search.awaitAllTrackers();
     }
 
     /** Returns the lookup timeouts. */
-    WaitLimit limit() {
+    public WaitLimit limit() {
         return limit;
     }
 
     /** Returns the network that is searched. */
-    GridNetwork network() {
+    public GridNetwork network() {
         return network;
     }
 
@@ -68,12 +69,12 @@ final class TrackerLookup implements GridLookup {
     }
 
     /** Returns all registered members, including the trackers. */
-    List<FoundMember> members() throws InterruptedException {
+    public List<FoundMember> members() throws InterruptedException {
         return search.members();
     }
 
     /** Returns the registered members that a query selects. */
-    List<FoundMember> members(MemberQuery query) throws InterruptedException {
+    public List<FoundMember> members(MemberQuery query) throws InterruptedException {
         return search.members(query);
     }
 
@@ -83,12 +84,12 @@ final class TrackerLookup implements GridLookup {
     }
 
     /** Returns the spaces on disk that the trackers remember. */
-    StoredSpaces storedSpaces() {
+    public StoredSpaces storedSpaces() {
         return search.discovery().storedSpaces();
     }
 
     /** Returns the URI with which programs connect to the space {@code name}. */
-    String uri(String name) {
+    public String uri(String name) {
         return search.uri(name);
     }
 
@@ -110,7 +111,7 @@ final class TrackerLookup implements GridLookup {
     }
 
     /** Returns the administrative interface of a space's leader, if the trackers list one. */
-    Optional<SpaceControl> host(UUID space, SilenceLimit silence) throws InterruptedException {
+    public Optional<SpaceControl> host(UUID space, SilenceLimit silence) throws InterruptedException {
         return BackupDownloader.among(members(), space)
                 .map(text ->
                         JeriReference.to(text, SpaceControl.class, network().identity(), silence));

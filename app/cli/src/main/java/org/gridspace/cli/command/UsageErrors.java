@@ -9,11 +9,11 @@ import org.gridspace.cli.outcome.ExitCode;
  * Creates the exceptions for invalid command-line usage. Such an exception makes the command print one line and exit
  * with code 2.
  */
-final class UsageErrors {
+public final class UsageErrors {
     private UsageErrors() {}
 
     /** Returns a usage error with the given message. */
-    static CommandFailedException of(String message) {
+    public static CommandFailedException of(String message) {
         return new CommandFailedException(ExitCode.USAGE, message);
     }
 
@@ -21,7 +21,7 @@ final class UsageErrors {
      * Returns the value that {@code factory} builds from command-line values, converting an
      * {@link IllegalArgumentException} into a usage error.
      */
-    static <T> T validate(Supplier<T> factory) {
+    public static <T> T validate(Supplier<T> factory) {
         try {
             return factory.get();
         } catch (IllegalArgumentException e) {
@@ -32,7 +32,7 @@ final class UsageErrors {
     /**
      * Wraps {@code parse} so that an {@link IllegalArgumentException} becomes a usage error that names {@code option}.
      */
-    static <T> Function<String, T> checking(String option, Function<String, T> parse) {
+    public static <T> Function<String, T> checking(String option, Function<String, T> parse) {
         return text -> {
             try {
                 return parse.apply(text);

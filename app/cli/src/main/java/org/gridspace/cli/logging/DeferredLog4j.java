@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class DeferredLog4j {
     /** The loggers for which {@code log4j2.xml} enables more than warnings. */
     static final List<String> VERBOSE = List.of(
-            "org.gridspace.cli.command.ServiceLifecycle",
+            "org.gridspace.cli.command.service.ServiceLifecycle",
             "org.gridspace.server.host.ReplicaSetReporter",
             "org.gridspace.tracker.relay.RelayClient",
             "org.gridspace.worker.job.TaskAdmissionPolicy",

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.gridspace.cli.command.check.VerifyOutagesCommand;
+import org.gridspace.cli.command.entry.WriteCommand;
+import org.gridspace.cli.command.service.NodeOptions;
+import org.gridspace.cli.command.service.StorageOptions;
 import org.gridspace.cli.node.NodeConfig;
 import org.gridspace.discovery.GridNetwork;
 import org.junit.jupiter.api.Test;

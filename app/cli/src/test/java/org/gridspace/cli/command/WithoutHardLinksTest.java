@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.lucene.tests.mockfile.FilterFileChannel;
 import org.apache.lucene.tests.mockfile.FilterFileSystemProvider;
+import org.gridspace.cli.command.grid.BackupCommand;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.Os;
 import org.gridspace.job.OwnerSecret;
