@@ -21,6 +21,9 @@ public record ServerPreface(int version, int newestVersion, int maxFrameBytes, i
     /** The first protocol version whose clients accept a {@link #newestVersion} other than 0. */
     public static final int NEWEST_VERSION_SINCE = 9;
 
+    /** The ID with which a port answers that no longer serves any space of its own. */
+    public static final UUID NO_SPACE = new UUID(0, 0);
+
     static final int MAGIC = 'G' << 24 | 'S' << 16 | 'P' << 8 | 'S';
 
     /** Returns the preface that this release sends to a client that supports the versions up to {@code clientVersion}. */

@@ -1,6 +1,7 @@
 package org.gridspace.client.session;
 
 import java.util.UUID;
+import org.gridspace.wire.ServerPreface;
 
 /**
  * Thrown when a different space answers at the address of the expected one. Retrying helps only if the space has
@@ -12,7 +13,9 @@ final class WrongSpaceException extends SessionUnavailableException {
 
     WrongSpaceException(Endpoint address, UUID found) {
         super("expected the space " + address + " with ID " + address.spaceId()
-                + ", but found a different space with ID " + found
+                + (found.equals(ServerPreface.NO_SPACE)
+                        ? ", but its host no longer serves it"
+                        : ", but found a different space with ID " + found)
                 + ". Jobs find the space again by themselves; other clients must look it up");
     }
 }

@@ -291,7 +291,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
             drop("the client does not know the ID of this private space");
             return false;
         } else if (wanted == null && loop.registry().find(loop.spaceId()) == null) {
-            greet(preface.commonVersion(loop.service().version()), new UUID(0, 0)); // a probe goes by the ID
+            greet(preface.commonVersion(loop.service().version()), ServerPreface.NO_SPACE); // a probe goes by the ID
             end(CloseReason.CLOSING, "this port no longer serves the space");
             return false;
         } else if (wanted != null && wanted != loop) {
