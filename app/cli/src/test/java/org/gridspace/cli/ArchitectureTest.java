@@ -164,7 +164,8 @@ class ArchitectureTest extends ArchitectureRules {
     void sessions_inTheLibrary_areUsedByTheirClientsOnly() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("org.gridspace.client..")
+                .resideOutsideOfPackages(
+                        "org.gridspace.client..", "org.gridspace.admin..") // the latter has a rule of its own
                 .and(comeFrom("client-lib"))
                 .should()
                 .dependOnClassesThat()

@@ -15,6 +15,15 @@ class ArchitectureTest extends ArchitectureRules {
                 .check(classesToCheck());
     }
 
+    @Test
+    void sessions_ofTheClient_areUsedOnlyToParseTheirNames() {
+        ArchRuleDefinition.noClasses()
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org\\.gridspace\\.client\\.session\\.(?!ClientName\\b).*")
+                .check(classesToCheck());
+    }
+
     /** A Spring application may lack Jackson. Its annotations do no harm then. */
     @Test
     void jackson_always_isCalledOnlyByClassesThatTheStarterDoesNotLoad() {
