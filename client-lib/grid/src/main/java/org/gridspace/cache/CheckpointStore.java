@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.OwnFolders;
+import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class CheckpointStore {
-    /** The name of a file has the task's key, an ID that tells equal tasks apart, and the digest of the owner. */
+    /** The name of a file has the task's key, an ID that tells equal tasks apart, and the digest of the owner and its grid. */
     static final String FILE = "checkpoint-[0-9a-f]{32}-[0-9a-f]{32}-[0-9a-f]{32}";
 
     static final String TEMPORARY = ".tmp";
@@ -61,33 +62,45 @@ public final class CheckpointStore {
         return unused.isEmpty();
     }
 
-    /** Returns the files of an earlier task with a key, or else those of a new task. */
-    public synchronized OfTask take(@Nullable Digest key) {
+    /**
+     * Returns the files of an earlier task with a key, or else those of a new task.
+     *
+     * @param grid tells apart the owners of the same name in different grids
+     */
+    public synchronized OfTask take(@Nullable Digest key, String grid) {
         NavigableMap<String, List<Path>> tasks = key == null ? null : unused.get(key.toString());
         Map.Entry<String, List<Path>> earlier = tasks == null ? null : tasks.pollFirstEntry();
         ThreadLocalRandom random = ThreadLocalRandom.current();
         return earlier == null
-                ? new OfTask(new Digest(random.nextLong(), random.nextLong()).toString(), new ArrayList<>())
-                : new OfTask(earlier.getKey(), earlier.getValue());
+                ? new OfTask(grid, new Digest(random.nextLong(), random.nextLong()).toString(), new ArrayList<>())
+                : new OfTask(grid, earlier.getKey(), earlier.getValue());
     }
 
     /** The files of one task, with its latest checkpoint of each owner. Not thread-safe. */
     public final class OfTask {
+        private final String grid;
         private final String id;
         private final List<Path> files;
 
-        private OfTask(String id, List<Path> files) {
+        private OfTask(String grid, String id, List<Path> files) {
+            this.grid = grid;
             this.id = id;
             this.files = files;
         }
 
-        /** Reads the checkpoints, and passes the failure for each one that is damaged or gone. */
+        private String endingOf(Saved saved) {
+            return "-" + Digest.of(saved.owner.equals(TaskCheckpoint.SHARED) ? saved.owner : grid + " " + saved.owner);
+        }
+
+        /** Reads the checkpoints, apart from those of another grid's owners, and passes the failure for each one that is damaged or gone. */
         public Collection<Saved> read(Consumer<IOException> onFailure) {
             Map<String, Saved> byOwner = new HashMap<>();
             for (Path file : files) {
                 try {
                     Saved saved = decode(file);
-                    byOwner.put(saved.owner, saved);
+                    if (file.toString().endsWith(endingOf(saved))) {
+                        byOwner.put(saved.owner, saved);
+                    }
                 } catch (IOException e) {
                     onFailure.accept(e);
                 }
@@ -97,7 +110,7 @@ public final class CheckpointStore {
 
         /** Replaces the checkpoint of an owner. */
         public void write(Digest key, Saved saved) throws IOException {
-            String ending = "-" + Digest.of(saved.owner);
+            String ending = endingOf(saved);
             byte[] bytes = encode(saved);
             Path file = writer.reserveFile("checkpoint-" + key + "-" + id + ending, bytes.length);
             AtomicFiles.write(Path.of(file + TEMPORARY), file, temporary -> {

@@ -2,6 +2,7 @@ package org.gridspace.job;
 
 import java.util.regex.Pattern;
 import org.gridspace.annotation.Internal;
+import org.gridspace.common.Sha256;
 import org.gridspace.keys.Attestation;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
@@ -51,6 +52,14 @@ public record Owner(String key, String name) {
      */
     public static Owner of(@Nullable MemberCredentials credentials, String id) {
         return credentials == null ? new Owner(id, user()) : of(credentials.member());
+    }
+
+    /** Returns an ID of the grid in which the key of an owner is unique, or an empty string without credentials. */
+    public static String gridOf(@Nullable MemberCredentials credentials) {
+        return credentials == null
+                ? ""
+                : Sha256.hexOf(credentials.authority().getPublicKey().getEncoded())
+                        .substring(0, 16);
     }
 
     private static String user() {

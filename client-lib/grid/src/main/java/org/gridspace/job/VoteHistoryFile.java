@@ -12,7 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
-import org.gridspace.common.Sha256;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
@@ -31,9 +30,8 @@ public record VoteHistoryFile(Path path) {
         if (keys == null) {
             return Optional.empty();
         }
-        String grid = Sha256.hexOf(keys.authority().getPublicKey().getEncoded()).substring(0, 16);
         Path folder = OwnerSecret.stateFolder(OwnerSecret.file(identity)).resolve(Share.FOLDER);
-        return Optional.of(new VoteHistoryFile(folder.resolve("votes-" + grid + ".txt")));
+        return Optional.of(new VoteHistoryFile(folder.resolve("votes-" + Owner.gridOf(keys) + ".txt")));
     }
 
     /** Returns the current records for a member's grid, sorted by owner. */

@@ -14,6 +14,8 @@ import org.gridspace.code.digest.NotCacheableException;
 import org.gridspace.grid.state.CacheMiss;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.job.JobKey;
+import org.gridspace.job.Owner;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.travel.TaskDataKey;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +49,10 @@ public final class CachedCheckpoints {
         this.miss = miss;
         this.task = task;
         this.disk = disk;
+        MemberCredentials keys =
+                job.trusted().areInProcess() ? null : job.grid().client().credentials();
         CheckpointStore store = cache.store().checkpoints();
-        this.files = store.take(store.isEmpty() ? null : key());
+        this.files = store.take(store.isEmpty() ? null : key(), Owner.gridOf(keys));
     }
 
     /** Returns null if the task has no key, or one of its files has changed. */
