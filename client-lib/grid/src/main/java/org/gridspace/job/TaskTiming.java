@@ -65,7 +65,9 @@ public record TaskTiming(
         /** The worker returned the task to the queue, because it stopped, paused or had a fault. */
         GIVEN_BACK,
         /** The task lease or the connection was lost. */
-        LOST;
+        LOST,
+        /** The attempt reached a time limit after it had saved a checkpoint, from which the task can continue. */
+        CONTINUED;
 
         /** Returns whether the task itself has failed. */
         public boolean isFailure() {

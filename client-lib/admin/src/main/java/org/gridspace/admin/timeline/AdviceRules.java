@@ -18,7 +18,7 @@ import org.gridspace.job.TaskTiming;
  * and the pauses of a busy machine cause no advice. Immutable.
  */
 final class AdviceRules {
-    /** The age from which on the loss of a worker ranks below all other advice. */
+    /** The age from which on the loss of a worker ranks below all other advice, or is dropped if the worker has been replaced. */
     private static final long RECENT_MILLIS = 600_000;
 
     /** The time that a worker needs to report the end of its last attempt. */
@@ -60,6 +60,8 @@ final class AdviceRules {
     private List<Finding> all() {
         List<WorkerTimeline> lost = timeline.workers().stream()
                 .filter(worker -> worker.isLost && !isAtEnd(worker))
+                .filter(worker ->
+                        details.writtenMillis() - worker.writtenMillis() < RECENT_MILLIS || !isReplaced(worker))
                 .filter(worker -> !details.submissions().isOfConsumer()
                         || details.writtenMillis() - worker.writtenMillis() < CONSUMER_LOSS_MILLIS)
                 .sorted(Comparator.comparingLong(WorkerTimeline::writtenMillis).reversed())
@@ -90,6 +92,10 @@ final class AdviceRules {
                 && details.writtenMillis() - worker.writtenMillis() < LAST_REPORT_MILLIS;
     }
 
+    private boolean isReplaced(WorkerTimeline lost) {
+        return timeline.workers().stream().anyMatch(worker -> worker.replaces(lost));
+    }
+
     private boolean usesMap() {
         return 2L * details.submissions().ofMap() >= details.submissions().total();
     }
@@ -109,7 +115,8 @@ final class AdviceRules {
                 subject + " killed or lost while running tasks.",
                 "Worker " + last.shortId() + " on " + last.machine() + " last reported "
                         + preciseTime(timeline.position(last.writtenMillis())) + " after the job's start, with "
-                        + count(tasks, "task", "tasks") + " running, and did not shut down in an orderly way.",
+                        + count(tasks, "task", "tasks") + " running, and did not shut down in an orderly way."
+                        + (isReplaced(last) ? " Another worker on that machine has since joined the job." : ""),
                 "Check whether that machine ran out of memory, restarted or lost its network. A lost task that has"
                         + " changed shared state fails, unless the job is idempotent(). Other lost tasks run again: each"
                         + " result still counts once, but their side effects can happen twice."));

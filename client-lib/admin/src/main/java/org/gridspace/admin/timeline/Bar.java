@@ -50,7 +50,7 @@ record Bar(
                 case THREW, DIED, FAILED -> FAILED;
                 case RUNNING -> RUNNING;
                 case LOST -> LOST;
-                case CANCELLED, GIVEN_BACK -> WITHDRAWN;
+                case CANCELLED, GIVEN_BACK, CONTINUED -> WITHDRAWN;
             };
         }
     }

@@ -40,9 +40,16 @@ final class StragglerRule {
                 .filter(attempt -> attempt.runMillis() > limit + warmUp(attempt, totals) && matters(attempt, job))
                 .toList();
         long finished = totals.durations.countAbove(limit);
-        long all = finished + slow.stream().filter(StragglerRule::isRunning).count();
+        // A task that has continued is long, however short its last attempt was.
+        int continued = totals.continuedTasks.size();
+        long all = Math.max(
+                continued,
+                finished + slow.stream().filter(StragglerRule::isRunning).count());
         long others = totals.durations.total() - finished;
-        if (slow.isEmpty() || others < MIN_OTHERS || all > Math.max(others / 10, Math.min(5, others / 3))) {
+        if (slow.isEmpty()
+                || continued == TimingTotals.MAX_CONTINUED
+                || others < MIN_OTHERS
+                || all > Math.max(others / 10, Math.min(5, others / 3))) {
             return Optional.empty();
         }
         Set<Integer> seen = new HashSet<>(); // a task may have a second copy

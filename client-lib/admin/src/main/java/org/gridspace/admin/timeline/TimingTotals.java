@@ -2,7 +2,9 @@ package org.gridspace.admin.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.gridspace.job.TaskTiming;
 
 /**
@@ -12,6 +14,9 @@ import org.gridspace.job.TaskTiming;
 final class TimingTotals {
     /** The number of slowest attempts that are kept. */
     static final int MAX_SLOWEST = 32;
+
+    /** The number of continued tasks that are kept. */
+    static final int MAX_CONTINUED = 100;
 
     static final Comparator<AttemptSummary> SLOWEST_FIRST =
             Comparator.comparingDouble(AttemptSummary::runMillis).reversed();
@@ -24,6 +29,9 @@ final class TimingTotals {
 
     final DurationHistogram durations = new DurationHistogram();
     final List<AttemptSummary> slowest = new ArrayList<>();
+
+    /** The first tasks that have continued after a time limit. */
+    final Set<Integer> continuedTasks = new HashSet<>();
 
     long attempts;
     long returned; // without subtasks, so that it is comparable with the master's count
@@ -58,6 +66,9 @@ final class TimingTotals {
         attempts += timing.tasks();
         summarized += timing.isSummary() ? timing.tasks() : 0;
         hasSubtasks |= timing.isSubtask();
+        if (timing.outcome() == TaskTiming.Outcome.CONTINUED && continuedTasks.size() < MAX_CONTINUED) {
+            continuedTasks.add(timing.task());
+        }
         waitMillis += timing.phases().waitMicros() / 1e3;
         startMillis += bar.startMillis();
         fetchMillis += bar.fetchMillis();

@@ -3,6 +3,7 @@ package org.gridspace.admin.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gridspace.admin.timeline.SimulatedJob.job;
 import static org.gridspace.job.TaskTiming.Outcome.CANCELLED;
+import static org.gridspace.job.TaskTiming.Outcome.CONTINUED;
 import static org.gridspace.job.TaskTiming.Outcome.GIVEN_BACK;
 import static org.gridspace.job.TaskTiming.Outcome.LOST;
 import static org.gridspace.job.TaskTiming.Outcome.RUNNING;
@@ -250,6 +251,35 @@ class AdviceRulesTest {
                         job().on("elm").subtasks().run(50, 100).on("oak").run(1, 5_000)),
                 none("a cancelled task", usual().on("oak").as(CANCELLED).run(1, 9_000)),
                 none("too few to compare", job().evenly(2, 100).on("oak").run(1, 9_000)));
+    }
+
+    @Test
+    void apply_equallyLongTasksThatContinueOnOneMachine_blamesNoMachineAndNoTask() {
+        SimulatedJob job = job();
+        for (int task = 0; task < 8; task++) {
+            job.on("elm").as(CONTINUED).repeat(task, 20_000).on("oak").run(1, 500);
+        }
+
+        assertThat(advice(job.on("elm").as(RUNNING).run(1, 15_000).open(0))).isEmpty();
+    }
+
+    private static List<Finding> afterALossOnElm(String laterWorker, double laterMillis) {
+        SimulatedJob job = job().on("elm/1")
+                .as(RUNNING)
+                .run(1, 1_000)
+                .on(laterWorker)
+                .run(1, laterMillis)
+                .open(0);
+        JobTimeline timeline = job.timeline();
+        timeline.workers().iterator().next().isLost = true;
+        return AdviceRules.apply(job.facts(), timeline);
+    }
+
+    @Test
+    void apply_lostWorkerThatIsReplaced_saysSoAndIsLaterDropped() {
+        assertThat(afterALossOnElm("elm/2", 60_000)).singleElement().asString().contains("has since joined");
+        assertThat(afterALossOnElm("elm/2", 700_000)).isEmpty();
+        assertThat(afterALossOnElm("oak", 700_000)).extracting(Finding::cause).containsExactly(Advice.WORKER_LOST);
     }
 
     @TestFactory

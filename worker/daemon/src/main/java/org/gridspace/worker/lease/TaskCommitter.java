@@ -57,7 +57,8 @@ public final class TaskCommitter {
     private void finish(LeasedTask task, @Nullable TaskResultEntry result, Supplier<CompletableFuture<Void>> commit) {
         SpaceClient client = task.feed().client();
         inFlight.acquireUninterruptibly();
-        Optional<Kind> kind = result == null ? Optional.empty() : Kind.of(result.kind);
+        Optional<Kind> kind =
+                result == null || task.timer().isContinued(result) ? Optional.empty() : Kind.of(result.kind);
         long startNanos = System.nanoTime();
         CompletableFuture<Void> committed = commit.get();
         task.timer().onCommit(result, committed);

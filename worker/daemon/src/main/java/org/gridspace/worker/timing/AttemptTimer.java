@@ -43,6 +43,9 @@ public final class AttemptTimer {
     private boolean isCold;
 
     @GuardedBy("this")
+    private boolean hasSavedCheckpoint;
+
+    @GuardedBy("this")
     private BooleanSupplier isStalled = () -> false;
 
     @GuardedBy("this")
@@ -206,10 +209,20 @@ public final class AttemptTimer {
         reportedNanos = nanos;
     }
 
+    public synchronized void onCheckpointSaved() {
+        hasSavedCheckpoint = true;
+    }
+
+    /** Returns whether a result is no failure, because the task can continue from a checkpoint of this attempt. */
+    public synchronized boolean isContinued(ResultEntry result) {
+        return hasSavedCheckpoint && result.isAtTimeLimit();
+    }
+
     /** Records the commit of a result, or of no result because the job is over. Only the first commit counts. */
     public synchronized void onCommit(@Nullable ResultEntry result, CompletableFuture<Void> committed) {
         if (writer != null && commit == null) {
-            Outcome outcome = result == null ? Outcome.CANCELLED : outcomeOf(result);
+            Outcome outcome =
+                    result == null ? Outcome.CANCELLED : isContinued(result) ? Outcome.CONTINUED : outcomeOf(result);
             commit = committed.handle((done, failure) -> Ending.now(outcome, failure));
         }
     }
