@@ -169,6 +169,14 @@ public record SandboxProfile(
         return limit(Resource.DISK) > 0 && !isUnconfined();
     }
 
+    /** Returns whether tasks may neither write the machine's files nor connect. Programs can use the sockets in granted folders. */
+    public boolean confinesEffects() {
+        return !isUnconfined()
+                && !runsPrograms()
+                && hosts.isEmpty()
+                && paths.stream().noneMatch(GrantedPath::writable);
+    }
+
     /** Returns whether tasks run as plain processes of the worker's user. */
     public boolean isUnconfined() {
         return confinement == Confinement.NONE;

@@ -116,7 +116,7 @@ final class JobResidents implements ResidentDispatch.Job {
         }
 
         private void accept(Kind kind, TaskFuture<?> future, TaskSubmitter.Call call) {
-            boolean isRepeatable = ownCode.accept(context.grid().packer(), future.program(), kind);
+            ResidentCode.Replay replay = ownCode.accept(context.grid().packer(), future.program(), kind);
             latest = new Latest(call.packed(), call.entry(), future.program());
             byte[] bytes = Objects.requireNonNull(call.entry().task);
             List<CountedBlob> blobs = call.captured().blobs();
@@ -125,7 +125,7 @@ final class JobResidents implements ResidentDispatch.Job {
                     .mapToLong(CountedBlob::bytes)
                     .sum();
             var packed = new ResidentCall.Packed(bytes, blobs, storedBytes, call.captured()::release);
-            var accepted = new ResidentCall(kind, call.task(), packed, isRepeatable);
+            var accepted = new ResidentCall(kind, call.task(), packed, replay);
             dispatcher.watchDeadline(call.task());
             future.onDone(done -> {
                 if (done.isCancelled()) {

@@ -26,6 +26,9 @@ public final class WorkerOfferEntry extends OfferEntry {
     /** True if this entry ends the worker's earlier offer; otherwise null. */
     public @Nullable Boolean isWithdrawn;
 
+    /** Whether the job's tasks can neither change files outside their sandbox nor connect to other programs. */
+    public @Nullable Boolean isConfined;
+
     /** Creates a template that matches every offer. */
     public WorkerOfferEntry() {}
 

@@ -16,8 +16,19 @@ public final class ResidentCode {
     /** The objects and lambdas that the factory and the updates may have put into the value. */
     private TaskClasses ofValue = TaskClasses.NONE;
 
+    /** Whether the value may hold an object with unknown effects, such as a library's or an open stream. */
+    private boolean mayHoldEffects;
+
     private TaskClasses ofLastCall = TaskClasses.NONE;
     private @Nullable Member lastLambda;
+
+    /** The condition under which a factory or a call may run again. */
+    public enum Replay {
+        ALWAYS,
+        /** Only a sandbox can rule out that it changes files or uses the network. */
+        IF_CONFINED,
+        NEVER
+    }
 
     /** The classes of all accepted calls of a job. Thread-safe. */
     public static final class OfJob {
@@ -50,16 +61,18 @@ public final class ResidentCode {
         });
     }
 
-    /**
-     * Adds the code of the call that was packed last, and returns whether a replay may run it again. It must not reach
-     * the state of the space. Unless it is the factory, it must not write files, connect or start programs either.
-     */
-    public boolean accept(TaskPacker packer, Class<?> program, Kind kind) {
+    /** Adds the code of the call that was packed last, and returns whether a replay may run it again. */
+    public Replay accept(TaskPacker packer, Class<?> program, Kind kind) {
         job.all = job.all.and(ofLastCall);
         TaskAnalysis code = packer.kindOf(ofLastCall.and(ofValue), ClassShippingRules.forTaskClass(program));
+        boolean mayHaveEffects = mayHoldEffects || code.hasOutsideEffects() || code.usesLibraries();
         if (kind != Kind.READ) {
             ofValue = ofValue.and(code.leftBehind(lastLambda));
+            mayHoldEffects = mayHaveEffects;
         }
-        return !code.usesSpaceState() && (kind == Kind.CREATE || !code.hasOutsideEffects());
+        if (code.usesSpaceState() || kind != Kind.CREATE && code.hasOutsideEffects()) {
+            return Replay.NEVER;
+        }
+        return mayHaveEffects ? Replay.IF_CONFINED : Replay.ALWAYS;
     }
 }

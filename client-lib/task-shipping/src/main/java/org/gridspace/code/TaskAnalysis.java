@@ -26,7 +26,9 @@ import org.gridspace.travel.ClassPathListCodec;
 import org.gridspace.travel.allow.TaskCodeClasses;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -66,6 +68,7 @@ final class TaskAnalysis {
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
     private @Nullable Boolean hasOutsideEffects;
+    private @Nullable Boolean usesLibraries;
     private final Map<@Nullable Member, TaskClasses> leftBehind = new HashMap<>();
     private @Nullable CodeJar jar;
 
@@ -153,6 +156,25 @@ final class TaskAnalysis {
             hasOutsideEffects = new OutsideCalls(reachability()).hasEffects();
         }
         return hasOutsideEffects;
+    }
+
+    /** Returns whether the tasks hold, extend or use a class of a library, whose code the analysis does not follow. */
+    synchronized boolean usesLibraries() {
+        if (usesLibraries == null) {
+            FieldReachability reached = reachability();
+            usesLibraries = Stream.of(
+                            classes.needed().stream().map(Type::getInternalName),
+                            reached.instantiated().values().stream().map(type -> type.node().superName),
+                            reached.calls().keySet().stream().map(Member::owner),
+                            instructions().map(each -> each instanceof FieldInsnNode field ? field.owner : null))
+                    .flatMap(names -> names)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .anyMatch(name -> !name.startsWith("[")
+                            && !ClassShippingRules.isProvidedBySandbox(name)
+                            && !reached.isProgram(name));
+        }
+        return usesLibraries;
     }
 
     /** Returns the objects and lambdas that these tasks hold or may create, apart from the lambda that is the task itself. */

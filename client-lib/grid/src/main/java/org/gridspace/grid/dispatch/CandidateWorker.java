@@ -94,6 +94,11 @@ final class CandidateWorker {
         return bounded(offer.slots, MAX_CAPACITY);
     }
 
+    /** See {@link WorkerOfferEntry#isConfined}. */
+    boolean isConfined() {
+        return Boolean.TRUE.equals(offer.isConfined);
+    }
+
     boolean supportsJava(int java) {
         return bounded(offer.java, MAX_CAPACITY) >= java;
     }
@@ -170,7 +175,7 @@ final class CandidateWorker {
     /** Describes the factors that determine the worker's rank. */
     String reasons() {
         var parts = new ArrayList<String>();
-        parts.add(assigned + bounded(offer.others, MAX_CAPACITY) + " of " + capacity(1) + " slots in use");
+        parts.add("tasks " + (assigned + bounded(offer.others, MAX_CAPACITY)) + ", slots " + slots());
         parts.add("load " + bounded(offer.load, 10_000) + " %");
         parts.add(done == 0 && offer.taskMillis == null ? "no tasks run yet" : Math.round(millis(0)) + " ms per task");
         parts.add(done > 0 || Boolean.TRUE.equals(offer.hasCode) ? "has the code" : "lacks the code");

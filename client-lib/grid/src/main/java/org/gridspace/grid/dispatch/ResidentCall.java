@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.gridspace.code.CountedBlob;
+import org.gridspace.code.ResidentCode.Replay;
 import org.gridspace.failure.GridException;
 import org.gridspace.grid.resident.ResidentState;
 import org.gridspace.task.GridFile;
@@ -18,7 +19,7 @@ public final class ResidentCall implements ResidentState.Call {
     private static final int OVERHEAD_BYTES = 512;
 
     private final Kind kind;
-    private final boolean isRepeatable;
+    private final Replay replay;
     private final int number;
     private final @Nullable Packed packed;
     private final @Nullable GridFile state;
@@ -39,12 +40,12 @@ public final class ResidentCall implements ResidentState.Call {
     public record Packed(byte[] bytes, List<CountedBlob> blobs, long storedBytes, Runnable release) {}
 
     /** Creates a call of the program. */
-    public ResidentCall(Kind kind, DispatchedTask task, Packed packed, boolean isRepeatable) {
+    public ResidentCall(Kind kind, DispatchedTask task, Packed packed, Replay replay) {
         this.kind = kind;
         this.task = task;
         this.number = task.number();
         this.packed = packed;
-        this.isRepeatable = isRepeatable;
+        this.replay = replay;
         this.state = null;
         this.blobs = packed.blobs;
     }
@@ -64,7 +65,7 @@ public final class ResidentCall implements ResidentState.Call {
         this.state = state;
         this.blobs = blobs;
         this.packed = null;
-        this.isRepeatable = true;
+        this.replay = Replay.ALWAYS;
     }
 
     /**
@@ -127,8 +128,8 @@ public final class ResidentCall implements ResidentState.Call {
     }
 
     @Override
-    public boolean isRepeatable() {
-        return isRepeatable;
+    public boolean isRepeatable(boolean isConfined) {
+        return replay == Replay.ALWAYS || replay == Replay.IF_CONFINED && isConfined;
     }
 
     @Override

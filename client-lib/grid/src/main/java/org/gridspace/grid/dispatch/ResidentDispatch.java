@@ -227,6 +227,7 @@ public final class ResidentDispatch {
     /** Moves the residents of a worker that has left or is silent. */
     private void review(ResidentProcess process) {
         process.pausedTicks = Math.max(0, process.pausedTicks - 1);
+        process.tenants.forEach(tenant -> tenant.state.onTimePassed(TICK_MILLIS));
         process.unavailableTicks = process.worker.isAvailable() ? 0 : process.unavailableTicks + 1;
         boolean isGivenUp = process.unavailableTicks > PATIENCE_TICKS
                 || process.unavailableTicks > 0
@@ -279,6 +280,9 @@ public final class ResidentDispatch {
             unplaced.remove(tenant);
             tenant.process = chosen;
             chosen.tenants.add(tenant);
+            if (!chosen.worker.isConfined()) {
+                tenant.state.onUnconfined();
+            }
             advance(chosen);
         }
     }

@@ -346,6 +346,7 @@ final class ResidentExchange {
             of.bytes = of.bytes < 0 ? Math.max(0, reply.bytes()) : of.bytes;
             call.deliver(new ResultVote(result, reply.value(), null, false, vote.isTrusted()));
             of.pauseTicks = isReplay ? of.pauseTicks : 0;
+            of.lossesSeen = process.losses;
             state.onFinished(
                     reply.bytes() < 0 ? null : "returned " + reply.digest() + ".", reply.harmlessReads(), millis);
         }

@@ -45,6 +45,9 @@ final class ResidentProcess {
     /** The time until this process gets its next step. */
     long pausedTicks;
 
+    /** The number of times that the worker has ended this process. */
+    long losses;
+
     /** Whether the building of a value has run out of memory since a resident has last left. */
     boolean isFull;
 
@@ -61,6 +64,9 @@ final class ResidentProcess {
         int batchLimit = FIRST_BATCH;
         /** The pause after the next copy that vanishes, which grows until a call finishes. */
         long pauseTicks;
+
+        /** The {@link #losses} of its process when its last step finished. */
+        long lossesSeen;
 
         Tenant(ResidentState<ResidentCall> state) {
             this.state = state;
@@ -100,6 +106,10 @@ final class ResidentProcess {
 
     /** Leaves the worker to its other tasks for a while, because rebuilding a copy would only evict their process in turn. */
     void pauseFor(Tenant vanished) {
+        if (vanished.lossesSeen < losses) {
+            return; // another resident has already noticed this loss
+        }
+        losses++;
         pausedTicks = Backoff.jittered(vanished.pauseTicks, 2, ThreadLocalRandom.current());
         vanished.pauseTicks = PAUSE_TICKS.after(vanished.pauseTicks);
         if (vanished.pauseTicks == WARNING_TICKS) {

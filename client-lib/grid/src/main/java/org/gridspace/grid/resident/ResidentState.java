@@ -26,6 +26,8 @@ public final class ResidentState<C extends ResidentState.Call> {
     /** The number of copies in a row that may be lost before a call finishes, while their workers stay. */
     static final int MAX_FAULTS = 8;
 
+    private static final String HAS_EFFECTS =
+            "code that can use the space, write files or connect would have to run again";
     private static final int WORK_PER_SAVE = 10;
     private static final int MAX_SAVE_FAILURES = 3;
 
@@ -40,6 +42,9 @@ public final class ResidentState<C extends ResidentState.Call> {
     private long steps;
     /** The number of calls in the history that the current copy has had. */
     private int replayed;
+
+    /** Whether no copy has been in a process that may change files or connect. */
+    private boolean isConfined = true;
 
     private boolean isUntrusted;
     /** Whether the history has an update. */
@@ -69,8 +74,12 @@ public final class ResidentState<C extends ResidentState.Call> {
         /** Returns the memory and storage that keeping the call takes. */
         long bytes();
 
-        /** Returns false if running the call again could repeat an effect outside the resident. */
-        boolean isRepeatable();
+        /**
+         * Returns false if running the call again could repeat an effect outside the resident.
+         *
+         * @param isConfined whether the call runs where it can neither change files nor connect
+         */
+        boolean isRepeatable(boolean isConfined);
 
         /** Returns whether the program has cancelled the call. */
         boolean isCancelled();
@@ -108,6 +117,16 @@ public final class ResidentState<C extends ResidentState.Call> {
         }
     }
 
+    /** Records that the current copy goes to a process that may change files or connect. */
+    public void onUnconfined() {
+        isConfined = false;
+    }
+
+    /** Records that time has passed. An idle value that could not be recovered is saved as soon as a busy one would be. */
+    public void onTimePassed(long millis) {
+        unsavedMillis += obstacle != null && waiting.isEmpty() ? millis : 0;
+    }
+
     /** Ends the resident once its waiting calls have finished. */
     public void close() {
         isClosed = true;
@@ -133,7 +152,7 @@ public final class ResidentState<C extends ResidentState.Call> {
             return history.subList(replayed, end).stream().map(Finished::call).toList();
         }
         C first = waiting.element();
-        if (first.kind() == Kind.CREATE || !first.isRepeatable()) {
+        if (first.kind() == Kind.CREATE || !first.isRepeatable(isConfined)) {
             unrepeatable = first.kind() == Kind.UPDATE ? first : null;
             return List.of(first);
         }
@@ -141,7 +160,7 @@ public final class ResidentState<C extends ResidentState.Call> {
         waiting.stream()
                 .skip(1)
                 .limit(most - 1L)
-                .takeWhile(call -> call.isRepeatable() && !call.isAbandoned())
+                .takeWhile(call -> call.isRepeatable(isConfined) && !call.isAbandoned())
                 .forEach(calls::add);
         return calls;
     }
@@ -180,8 +199,8 @@ public final class ResidentState<C extends ResidentState.Call> {
             return;
         } else if (outcome == null) {
             obstacle = "its value cannot be serialized, so a new copy could not be checked";
-        } else if (!call.isRepeatable()) {
-            obstacle = "code that can use the space, write files or connect would have to run again";
+        } else if (!call.isRepeatable(isConfined)) {
+            obstacle = HAS_EFFECTS;
         }
         if (isHistoryFull() && saveFailures >= MAX_SAVE_FAILURES) {
             forgetHistory("its value could not be saved, and it has had more calls than the program can keep");
@@ -198,6 +217,8 @@ public final class ResidentState<C extends ResidentState.Call> {
                     ? "its factory has not given the same value again"
                     : "a replayed call has not given the same result again";
             lose("its process was lost, and " + what + "; let it depend only on the values that it is given");
+        } else if (!before.call.isRepeatable(isConfined)) { // its earlier runs were confined
+            obstacle = HAS_EFFECTS;
         }
     }
 
@@ -210,7 +231,7 @@ public final class ResidentState<C extends ResidentState.Call> {
     public boolean needsCheck(C call) {
         return !isUpdated
                 && obstacle == null
-                && (isReplaying() ? call.equals(history.getLast().call) : !call.isRepeatable());
+                && (isReplaying() ? call.equals(history.getLast().call) : !call.isRepeatable(isConfined));
     }
 
     /** Shortens the history to its first call, and returns true, if all others are among the harmless reads. */

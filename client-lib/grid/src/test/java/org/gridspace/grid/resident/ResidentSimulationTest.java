@@ -64,6 +64,49 @@ class ResidentSimulationTest {
         }
     }
 
+    /** Returns a resident that has had its factory and an update that uses a library, in a confined process. */
+    private static ResidentState<Call> updatedByLibrary() {
+        var state = new ResidentState<>("resident", new Call(Kind.SAVE, 0), () -> 0, () -> MAX_HISTORY);
+        state.add(new Call(Kind.CREATE, 0));
+        state.onFinished("created", 0, 0);
+        updateByLibrary(state);
+        return state;
+    }
+
+    private static void updateByLibrary(ResidentState<Call> state) {
+        var update = new Call(Kind.UPDATE, 0);
+        update.usesLibrary = true;
+        state.add(update);
+        state.onFinished("updated", 0, 0);
+    }
+
+    @Test
+    void libraryCall_ofAConfinedProcess_isReplayedOutsideOneOnlyOnce() {
+        ResidentState<Call> state = updatedByLibrary();
+        state.onCopyLost(null);
+        state.onUnconfined();
+        state.onFinished("created", 0, 0);
+        assertThat(state.isRecoverable()).isTrue();
+
+        state.onFinished("updated", 0, 0);
+
+        assertThat(state.isRecoverable()).isFalse();
+    }
+
+    @Test
+    void value_thatCannotBeRecovered_isSavedWhileItIsIdle() {
+        ResidentState<Call> state = updatedByLibrary();
+        state.onUnconfined();
+        state.onSaved(new Call(Kind.RESTORE, 0), true, 1_000);
+        updateByLibrary(state);
+        state.onTimePassed(9_999);
+        assertThat(state.next(1)).isEmpty();
+
+        state.onTimePassed(1);
+
+        assertThat(state.next(1)).map(Call::kind).containsExactly(Kind.SAVE);
+    }
+
     private static final class Call implements ResidentState.Call {
         final Kind kind;
         final long operand;
@@ -71,6 +114,7 @@ class ResidentSimulationTest {
         boolean draws;
         boolean isChecked;
         boolean hasEffect;
+        boolean usesLibrary;
         boolean isCancelled;
         boolean isLate;
         boolean isDone;
@@ -94,8 +138,8 @@ class ResidentSimulationTest {
         }
 
         @Override
-        public boolean isRepeatable() {
-            return !hasEffect;
+        public boolean isRepeatable(boolean isConfined) {
+            return !hasEffect && (isConfined || !usesLibrary);
         }
 
         @Override

@@ -64,6 +64,11 @@ public interface TaskRunnerProvider extends AutoCloseable {
         return true;
     }
 
+    /** Returns whether tasks, or those of the worker's owner, can neither change the machine's files nor connect. */
+    default boolean confines(boolean isOwn) {
+        return false;
+    }
+
     /** Returns the number of sandbox processes, both idle and busy. */
     default int size() {
         return 0;

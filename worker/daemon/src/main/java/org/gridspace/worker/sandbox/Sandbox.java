@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.policy.OwnerGrant;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.image.Jdk;
@@ -231,6 +232,12 @@ public final class Sandbox implements AutoCloseable {
     /** Returns the sandbox level at which the processes run. */
     public SandboxLevel level() {
         return level;
+    }
+
+    /** Returns whether tasks, or those of the worker's owner, can neither change the machine's files nor connect. */
+    public boolean confines(boolean isOwn) {
+        OwnerGrant owner = profile.owner();
+        return level != SandboxLevel.PROCESS && (isOwn && owner != null ? owner.profile() : profile).confinesEffects();
     }
 
     /**

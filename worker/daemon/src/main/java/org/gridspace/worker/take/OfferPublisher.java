@@ -172,6 +172,7 @@ public final class OfferPublisher {
             entry.load = (int) (100 * Math.max(0, machine.getSystemLoadAverage()) / machine.getAvailableProcessors());
             entry.taskMillis = run == null ? null : run.taskMillis();
             entry.hasCode = runners.hasCode(String.valueOf(job.spec().code));
+            entry.isConfined = runners.confines(job.isOwn());
             entry.lost = counters.counts().lost();
             return entry;
         }

@@ -240,4 +240,10 @@ final class ResidentPrograms {
             System.out.println("sum " + total.read(cells -> cells[0]).join() + " " + pool.explain());
         }
     }
+
+    /** Has a library create a new folder, and returns 1. */
+    static int createByLibrary(String prefix) {
+        org.assertj.core.util.Files.newFolder(prefix + System.nanoTime());
+        return 1;
+    }
 }

@@ -9,6 +9,7 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -209,6 +210,54 @@ class ResidentsIT {
 
             assertThat(generator.read(Random::nextLong).join()).isEqualTo(expected.nextLong());
             assertThat(logged.read(cell -> cell[0]).join()).isEqualTo(time);
+        }
+    }
+
+    @Test
+    void recovery_onAWorkerThatLetsTasksWrite_repeatsNoEffectOfALibrary() throws Exception {
+        Path output = Files.createDirectory(folder.resolve("output"));
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(output, PosixFilePermissions.fromString("rwxrwxrwx"));
+        String prefix = output + "/";
+        testGrid.startWorkers(1, writingTo(output));
+        try (GridExecutor pool = grid.executor("effects")) {
+            Resident<int[]> byFactory = pool.resident(() -> new int[] {ResidentPrograms.createByLibrary(prefix)});
+            Resident<int[]> byUpdate = pool.resident(() -> new int[1]);
+            Resident<int[]> plain = pool.resident(() -> new int[1]);
+            byUpdate.update(cell -> cell[0] = ResidentPrograms.createByLibrary(prefix));
+            plain.update(cell -> ++cell[0]);
+            List<Resident<int[]>> all = List.of(byFactory, byUpdate, plain);
+            all.forEach(each -> each.read(cell -> cell[0]).join());
+
+            testGrid.kill(testGrid.workers().getFirst());
+            testGrid.startWorkers(1, writingTo(output));
+
+            assertThat(all.stream().map(each -> each.read(cell -> cell[0]).join()))
+                    .containsOnly(1);
+            assertThat(output.toFile().list()).hasSize(2);
+        }
+    }
+
+    private Path writingTo(Path output) throws Exception {
+        return Files.writeString(
+                folder.resolve("writing.policy"),
+                Files.readString(SourceCheckout.file("policy/worker.policy"))
+                        + "grant { permission java.io.FilePermission \"" + output + "/-\", \"read,write,delete\"; };");
+    }
+
+    @Test
+    void recovery_ofManyResidentsOfOneProcess_finishes() throws Exception {
+        try (WorkerNode worker = WorkerNode.start(TestGrid.config(testGrid.network()), false);
+                GridExecutor pool = grid.executor("many")) {
+            List<Resident<int[]>> all = IntStream.range(0, Integer.getInteger("gridspace.test.residents", 20))
+                    .mapToObj(_ -> pool.resident(() -> new int[1]))
+                    .toList();
+            for (int round = 1; round <= 2; round++) {
+                List<GridFuture<Integer>> counts =
+                        all.stream().map(each -> each.update(cell -> ++cell[0])).toList();
+                assertThat(counts.stream().map(GridFuture::join)).containsOnly(round);
+                endProcesses(worker);
+            }
         }
     }
 
