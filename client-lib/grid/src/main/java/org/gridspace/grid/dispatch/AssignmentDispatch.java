@@ -185,18 +185,19 @@ final class AssignmentDispatch implements TaskDispatch {
     }
 
     /**
-     * Stops the dispatcher. The future completes when the job's results and offers have been removed from the space.
+     * Stops the dispatcher. The future completes when the votes have been saved, and the job's results and offers have been removed from the space.
      */
     @Override
     public synchronized CompletableFuture<?> close() {
         isClosed = true;
         thread.shutdown();
         offers.close();
-        scheduler.recorder().flush();
+        CompletableFuture<?> saved = scheduler.recorder().flush();
         SpaceLink link = links.get();
         return link == null
-                ? CompletableFuture.completedFuture(null)
+                ? saved
                 : CompletableFuture.allOf(
+                        saved,
                         link.client().clear(ResultEntry.template(job), MAX_CLEARED),
                         link.client().clear(OfferEntry.template(job), MAX_CLEARED));
     }

@@ -240,18 +240,25 @@ final class TaskScheduler {
         }
         boolean mayCopy = scheduling.needs().quorum() > 1
                 || scheduling.secondCopies() && task.dispatchedTask().mayOverlap();
-        if (mayCopy
-                && !task.isOver()
-                && !assignment.isSlow()
-                && queued.isEmpty()
-                && selector.isSlow(assignment.ageMillis(now))
-                && selector.hasIdle(task)) {
-            assignment.markSlow();
-            task.dispatchedTask()
-                    .addHistory("gets a speculative attempt: " + assignment.worker() + " has had the task for "
-                            + assignment.ageMillis(now) + " ms");
-            awaitingWorker.add(task);
+        if (!mayCopy || task.isOver() || assignment.isSlow() || !queued.isEmpty()) {
+            return;
         }
+        if (selector.isSlow(assignment.ageMillis(now)) && selector.hasIdle(task)) {
+            addAttempt(
+                    task,
+                    assignment,
+                    assignment.worker() + " has had the task for " + assignment.ageMillis(now) + " ms");
+        } else if (!task.isDecided() && !task.needsAssignment() && selector.hasIdleWithCheckpoint(task)) {
+            addAttempt(task, assignment, "an owner with a checkpoint has an idle worker");
+        }
+    }
+
+    /** Lets a further worker run a task beside an assignment, whose result is still accepted. */
+    private void addAttempt(TaskState task, TaskAssignment beside, String why) {
+        beside.markSlow();
+        String what = scheduling.needs().quorum() > 1 ? "is offered to a further owner" : "gets a speculative attempt";
+        task.dispatchedTask().addHistory(what + ": " + why);
+        awaitingWorker.add(task);
     }
 
     private void onAssignmentLost(TaskState task, TaskAssignment assignment, String why) {
@@ -427,7 +434,12 @@ final class TaskScheduler {
                 .map(TaskState.Ballot::vote)
                 .sorted(Comparator.comparing(vote -> !vote.isTrusted())) // the program gets the first
                 .toList();
-        listener.onOutcome(task.order(), votes);
+        TaskRunRequest order = task.order();
+        if (refuted.isEmpty()) {
+            listener.onOutcome(order, votes);
+        } else { // the program may be killed as soon as it has the result
+            recorder.flush().thenRunAsync(() -> listener.onOutcome(order, votes), dispatcherExecutor);
+        }
     }
 
     /** Cancels a task whose result is no longer wanted. */

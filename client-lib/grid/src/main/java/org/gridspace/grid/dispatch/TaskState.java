@@ -23,6 +23,9 @@ final class TaskState {
     /** The time for which an undecided task waits for an owner that has a checkpoint. A lender may work only at night. */
     static final long ABSENCE_MILLIS = Duration.ofDays(1).toMillis();
 
+    /** An undecided task waits for an overdue owner this many times as long as its attempts had run before. */
+    static final int OVERDUE_FACTOR = 10;
+
     private final Scheduling scheduling;
     private final DispatchContext context;
     private final List<TaskAssignment> assignments = new ArrayList<>();
@@ -38,6 +41,7 @@ final class TaskState {
     private boolean isOver;
     private boolean isDecided;
     private long stuckSinceMillis = -1;
+    private long workedUntilStuckMillis;
 
     record Ballot(CandidateWorker from, ResultVote vote) {}
 
@@ -93,7 +97,7 @@ final class TaskState {
         OwnerReputation owner = assignment.worker().reputation();
         reputableOwner = !hasBegun && !scheduling.checksAll() && owner.checkRate() < 1 ? owner : null;
         hasBegun = true;
-        stuckSinceMillis = -1;
+        stuckSinceMillis = isOverdue(owner) ? stuckSinceMillis : -1;
         if (checkpointOwners().contains(checkpointOwnerAt(assignment.worker()))) {
             addContinuation(assignment);
         } else {
@@ -106,12 +110,21 @@ final class TaskState {
      * its attempt stops counting after many continuations.
      */
     void addContinuation(TaskAssignment assignment) {
-        Owner owner = assignment.worker().reputation().owner();
-        order = order.continuedBy(owner);
-        if (!context.trusts(owner) && order.continuationsBy(owner) >= TaskSupervisor.MAX_CONTINUATIONS) {
+        OwnerReputation owner = assignment.worker().reputation();
+        order = order.continuedBy(owner.owner());
+        if (isOverdue(owner)) {
             assignment.markSlow();
         }
         assignments.add(assignment);
+    }
+
+    /** Returns whether an owner has continued so often that the task no longer relies on it. */
+    boolean isOverdue(OwnerReputation owner) {
+        return isOverdue(owner.owner());
+    }
+
+    private boolean isOverdue(Owner owner) {
+        return order.continuationsBy(owner) >= TaskSupervisor.MAX_CONTINUATIONS && !context.trusts(owner);
     }
 
     void addWork(long millis) {
@@ -246,19 +259,25 @@ final class TaskState {
      * Returns whether the votes will not reach a quorum, because too many differ or no further worker has been eligible
      * for some time.
      *
-     * @param hasMore whether an eligible worker exists
+     * @param hasMore whether an eligible worker exists whose owner is not overdue
      * @param isExcluded tells by an owner's key whether the owner gets no more tasks
      */
     boolean isQuorumUnreachable(long nowMillis, boolean hasMore, Predicate<String> isExcluded) {
         long beyond = ballots().count() - scheduling.needs().quorum();
-        if (beyond < 0 || !assignments.isEmpty() || hasMore && voteGroups.size() <= MAX_EXTRA_ATTEMPTS + 1) {
+        boolean isAwaited = assignments.size() >= scheduling.needs().quorum() // these may outvote all earlier results
+                || assignments.stream()
+                        .anyMatch(each -> !isOverdue(each.worker().reputation()));
+        if (beyond < 0 || isAwaited || hasMore && voteGroups.size() <= MAX_EXTRA_ATTEMPTS + 1) {
             stuckSinceMillis = -1;
             return false;
         }
         if (stuckSinceMillis < 0 && !hasMore) {
             dispatchedTask().addHistory("waits for a further owner, because " + describeVotes());
         }
-        stuckSinceMillis = stuckSinceMillis < 0 ? nowMillis : stuckSinceMillis;
+        if (stuckSinceMillis < 0) {
+            stuckSinceMillis = nowMillis;
+            workedUntilStuckMillis = workedMillis;
+        }
         return hasMore || nowMillis - stuckSinceMillis > patienceMillis(beyond == 0 ? 20_000 : 2_000, isExcluded);
     }
 
@@ -266,10 +285,12 @@ final class TaskState {
     private long patienceMillis(long leastMillis, Predicate<String> isExcluded) {
         List<String> voters =
                 ballots().map(ballot -> checkpointOwnerAt(ballot.from)).toList();
-        boolean mayResume = checkpointOwners().stream()
+        List<String> mayResume = checkpointOwners().stream()
                 .filter(owner -> !owner.equals(TaskCheckpoint.SHARED)) // from a run without a quorum
-                .anyMatch(owner -> !voters.contains(owner) && !isExcluded.test(owner));
-        return Math.max(workedMillis, mayResume ? ABSENCE_MILLIS : leastMillis);
+                .filter(owner -> !voters.contains(owner) && !isExcluded.test(owner))
+                .toList();
+        int factor = mayResume.stream().anyMatch(key -> isOverdue(new Owner(key, key))) ? OVERDUE_FACTOR : 1;
+        return Math.max(factor * workedUntilStuckMillis, mayResume.isEmpty() ? leastMillis : ABSENCE_MILLIS);
     }
 
     /** Returns whether there are so many different results that no more workers are asked. */

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.gridspace.job.Owner;
@@ -17,8 +19,8 @@ import org.gridspace.job.VoteHistoryFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the votes of one job to the owners' lasting records, and follows what other programs change in them. Guarded by its
- * dispatch.
+ * Adds the votes of one job to the owners' lasting records, and follows what other programs change in them. Another program can
+ * keep the file locked, so it is written in the background. Guarded by its dispatch.
  */
 final class VoteRecorder {
     private static final Logger LOG = System.getLogger(VoteRecorder.class.getName());
@@ -28,19 +30,50 @@ final class VoteRecorder {
     private final UUID run;
     private final String job;
     private final LongSupplier wallClock;
-    private final Map<String, Long> unsavedAgreed = new HashMap<>();
-    private final List<VoteHistory.Outvoted> unsavedOutvoted = new ArrayList<>();
-    private Map<String, OwnerRecord> records = Map.of();
+    private final Executor threads;
+    private volatile Map<String, OwnerRecord> records = Map.of();
+    private Votes recent = new Votes();
+    private CompletableFuture<?> lastSync = CompletableFuture.completedFuture(null);
     private long syncedAtMillis;
+    private Votes unsaved = new Votes(); // confined to the syncs, which run one after another, as is the next field
     private boolean hasWarned;
 
-    /** @param file null if the job has no quorum, or its owners are not authenticated */
-    VoteRecorder(@Nullable VoteHistoryFile file, UUID run, String job, LongSupplier wallClock) {
+    private record Votes(Map<String, Long> agreed, List<VoteHistory.Outvoted> outvoted) {
+        Votes() {
+            this(new HashMap<>(), new ArrayList<>());
+        }
+
+        boolean isEmpty() {
+            return agreed.isEmpty() && outvoted.isEmpty();
+        }
+
+        void addAll(Votes more) {
+            more.agreed.forEach((owner, count) -> agreed.merge(owner, count, Long::sum));
+            outvoted.addAll(more.outvoted);
+        }
+
+        void addTo(VoteHistory history) {
+            agreed.forEach(history::addAgreed);
+            outvoted.forEach(history::add);
+        }
+    }
+
+    /**
+     * Reads the records, which needs no lock.
+     *
+     * @param file null if the job has no quorum, or its owners are not authenticated
+     * @param threads an executor for blocking work
+     */
+    VoteRecorder(@Nullable VoteHistoryFile file, UUID run, String job, LongSupplier wallClock, Executor threads) {
         this.file = file;
         this.run = run;
         this.job = job;
         this.wallClock = wallClock;
-        sync();
+        this.threads = threads;
+        this.syncedAtMillis = wallClock.getAsLong();
+        if (file != null) {
+            sync(file, new Votes());
+        }
     }
 
     @Nullable
@@ -49,48 +82,53 @@ final class VoteRecorder {
     }
 
     void agreed(Owner owner) {
-        unsavedAgreed.merge(owner.key(), 1L, Long::sum);
+        recent.agreed.merge(owner.key(), 1L, Long::sum);
     }
 
-    /** Saves at once, because the program may be killed as soon as it has the task's result. */
     void outvoted(OwnerReputation loser, List<Owner> by) {
-        unsavedOutvoted.add(new VoteHistory.Outvoted(
+        recent.outvoted.add(new VoteHistory.Outvoted(
                 wallClock.getAsLong(),
                 loser.owner().key(),
                 by.stream().map(Owner::key).toList(),
                 loser.isExcluded(),
                 run.toString(),
                 job));
-        sync();
     }
 
-    /** Saves the new votes and reads the records again, at most once a second. */
+    /** Starts to save the new votes and to read the records again, at most once a second. */
     void syncIfDue() {
-        if (Math.abs(wallClock.getAsLong() - syncedAtMillis) >= SYNC_MILLIS) {
-            sync();
+        if (lastSync.isDone() && Math.abs(wallClock.getAsLong() - syncedAtMillis) >= SYNC_MILLIS) {
+            startSync();
         }
     }
 
-    /** Saves the new votes, if there are any. */
-    void flush() {
-        if (hasUnsaved()) {
-            sync();
+    /** Starts to save the new votes. The future completes normally when that has succeeded or failed. */
+    CompletableFuture<?> flush() {
+        if (!recent.isEmpty()) {
+            startSync();
+        }
+        return lastSync;
+    }
+
+    private void startSync() {
+        VoteHistoryFile to = file;
+        Votes votes = recent;
+        recent = new Votes();
+        syncedAtMillis = wallClock.getAsLong();
+        if (to != null) {
+            lastSync = lastSync.thenRunAsync(() -> sync(to, votes), threads).exceptionally(failure -> {
+                LOG.log(Level.DEBUG, "Cannot save the votes of job " + job, failure);
+                return null;
+            });
         }
     }
 
-    private boolean hasUnsaved() {
-        return !unsavedAgreed.isEmpty() || !unsavedOutvoted.isEmpty();
-    }
-
-    private void sync() {
-        if (file == null) {
-            return;
-        }
+    private void sync(VoteHistoryFile to, Votes votes) {
+        unsaved.addAll(votes);
         try {
             long now = wallClock.getAsLong();
-            VoteHistory history = hasUnsaved() ? file.update(now, this::addUnsavedTo) : file.read(now);
-            unsavedAgreed.clear();
-            unsavedOutvoted.clear();
+            VoteHistory history = unsaved.isEmpty() ? to.read(now) : to.update(now, unsaved::addTo);
+            unsaved = new Votes();
             history.records().stream()
                     .filter(this::isNewlyExcluded)
                     .forEach(each -> LOG.log(Level.WARNING, each.says()));
@@ -98,16 +136,10 @@ final class VoteRecorder {
         } catch (IOException e) {
             LOG.log(
                     hasWarned ? Level.DEBUG : Level.WARNING,
-                    "Cannot use the record of each owner's results in " + file.path()
+                    "Cannot use the record of each owner's results in " + to.path()
                             + "; later jobs may not know whom the job " + job + " has outvoted: " + e);
             hasWarned = true;
         }
-        syncedAtMillis = wallClock.getAsLong();
-    }
-
-    private void addUnsavedTo(VoteHistory history) {
-        unsavedAgreed.forEach(history::addAgreed);
-        unsavedOutvoted.forEach(history::add);
     }
 
     private boolean isNewlyExcluded(OwnerRecord now) {

@@ -214,9 +214,17 @@ final class WorkerSelector {
         return idle.best(ownersFor(task), task::isEligible) != null;
     }
 
-    /** Returns whether there is an eligible worker, whether or not it currently has capacity. */
+    /** Returns whether an eligible worker would at once continue from a checkpoint of its owner, who is not a suspect. */
+    boolean hasIdleWithCheckpoint(TaskState task) {
+        Set<String> begun = idle.size() == 0 ? Set.of() : task.checkpointOwners();
+        Predicate<OwnerReputation> mayResume =
+                owner -> begun.contains(owner.owner().key()) && !owner.isSuspect() && !task.isOverdue(owner);
+        return !begun.isEmpty() && idle.best(mayResume.and(ownersFor(task)), task::isEligible) != null;
+    }
+
+    /** Returns whether there is an eligible worker whose owner is not overdue, whether or not it currently has capacity. */
     boolean hasEligible(TaskState task) {
-        return available.best(task::isEligibleOwner, task::isEligible) != null;
+        return available.best(owner -> task.isEligibleOwner(owner) && !task.isOverdue(owner), task::isEligible) != null;
     }
 
     void recordAssignment(CandidateWorker worker) {

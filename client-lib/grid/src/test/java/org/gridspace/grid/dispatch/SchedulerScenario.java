@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -28,6 +29,7 @@ abstract class SchedulerScenario {
     TaskSupervisor supervisor;
     TaskScheduler scheduler;
     VoteHistoryFile votes;
+    Executor disk = Runnable::run;
     BiPredicate<Object, Object> same = Object::equals;
 
     @BeforeEach
@@ -72,7 +74,8 @@ abstract class SchedulerScenario {
     void start(int quorum, int retries, Duration deadline, boolean secondCopies, String... workers) {
         var needs = new JobNeeds(Set.of(), 0, 1, quorum);
         var terms = new Scheduling(0, needs, same, false, retries, deadline, secondCopies, true, false);
-        var recorder = new VoteRecorder(votes, new UUID(0, job.sent.size()), "job", () -> job.nowMillis);
+        var recorder = new VoteRecorder(
+                votes, new UUID(0, job.sent.size()), "job", () -> job.nowMillis, step -> disk.execute(step));
         Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> {
             scheduler = new TaskScheduler(
                     job, terms, job, recorder, listener, steps::add, Runnable::run, () -> job.nowMillis);

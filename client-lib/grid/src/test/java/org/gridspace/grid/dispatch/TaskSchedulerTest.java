@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.gridspace.grid.dispatch.FakeJob.Task;
@@ -75,6 +76,27 @@ class TaskSchedulerTest extends SchedulerScenario {
         submit(1);
 
         assertThat(job.attempts()).endsWith("1 b1", "1 c1").doesNotContain("1 a1");
+    }
+
+    @Test
+    void record_whileItsFileIsBusy_delaysOnlyTheTaskWithTheWrongResult() throws IOException {
+        List<Runnable> writes = new ArrayList<>();
+        disk = writes::add;
+        start(2, 0, null, false, "a1", "b1", "c1");
+        Task disputed = submit(0);
+        answer(0, "a1", "9");
+        answer(0, "b1", "25");
+        answer(0, "c1", "25");
+        Task next = submit(1);
+        answer(1, "b1", "36");
+        answer(1, "c1", "36");
+        assertThat(List.of(disputed.state(), next.state())).containsExactly("running", "36");
+
+        writes.removeFirst().run();
+        settle();
+
+        assertThat(disputed.state()).isEqualTo("25");
+        assertThat(outvotedOnRecord()).containsExactly("a");
     }
 
     @Test

@@ -78,6 +78,63 @@ class TimeLimitSchedulingTest extends SchedulerScenario {
     }
 
     @Test
+    void quorum_ownerWithACheckpointThatReturns_continuesBesideItsReplacement() {
+        start(2, 0, null, false, "b1", "c1");
+        job.checkpointOwners.add("a");
+        Task task = submit(0);
+        job.nowMillis += 1_000;
+        timeUp(0, "c1", 1);
+
+        scheduler.selector().updateOffers(List.of(offer("a1"), offer("d1")));
+        advance(0);
+        advance(0);
+
+        assertThat(job.attempts()).containsExactly("0 b1", "0 c1", "0 c1", "0 a1");
+        answer(0, "a1", "25");
+        answer(0, "b1", "25");
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    /** Lets a worker run until its limit of ten minutes, as often as given or until the task ends. */
+    private void continueAt(Task task, String worker, int times) {
+        for (int i = 0; i < times && !task.isDone(); i++) {
+            advance(600_000);
+            timeUp(0, worker, 1);
+        }
+    }
+
+    @Test
+    void quorum_lastOwnerThatOnlySavesCheckpoints_cannotKeepAnUndecidedTaskOpen() {
+        start(2, 0, null, false, "a1", "b1", "c1");
+        Task task = submit(0);
+        answer(0, "a1", "25");
+        answer(0, "b1", "26");
+
+        continueAt(task, "c1", TaskState.OVERDUE_FACTOR * TaskSupervisor.MAX_CONTINUATIONS);
+        assertThat(task.state()).isEqualTo("running");
+        attempt(0, "c1").listener.onLost(); // a new assignment must not start the wait again
+        continueAt(task, "c1", 2 * TaskSupervisor.MAX_CONTINUATIONS);
+
+        assertThat(task.state()).contains("did not reach a quorum");
+    }
+
+    @Test
+    void quorum_twoQuickLiars_cannotEndALongTaskOfTwoOtherOwners() {
+        start(2, 0, null, false, "a1", "b1", "c1", "d1");
+        Task task = submit(0);
+        answer(0, "a1", "1");
+        answer(0, "b1", "2");
+
+        continueAt(task, "c1", TaskSupervisor.MAX_CONTINUATIONS);
+        timeUp(0, "d1", TaskSupervisor.MAX_CONTINUATIONS);
+        continueAt(task, "c1", 2 * TaskState.OVERDUE_FACTOR * TaskSupervisor.MAX_CONTINUATIONS);
+        answer(0, "c1", "25");
+        answer(0, "d1", "25");
+
+        assertThat(task.state()).isEqualTo("25");
+    }
+
+    @Test
     void quorum_undecided_waitsADayForAnOwnerWithACheckpoint() {
         start(2, 0, null, false, "a1", "b1");
         job.checkpointOwners.add("c");

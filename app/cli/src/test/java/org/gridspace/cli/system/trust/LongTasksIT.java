@@ -34,6 +34,8 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
+import org.gridspace.job.OwnerRecord;
+import org.gridspace.job.VoteHistoryFile;
 import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
@@ -56,6 +58,7 @@ import org.gridspace.worker.idle.RunConditions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -120,7 +123,7 @@ class LongTasksIT {
 
     /** A program that searches under a quorum, and prints the checksum. Lenders differ in their heaps, and the smallest lies. */
     static final class Search {
-        static final int TASKS = 2;
+        static final int TASKS = 3;
         static final int LIARS_MEBIBYTES = 96;
 
         private record State(long lender, int step, long sum) implements Serializable {}
@@ -225,10 +228,11 @@ class LongTasksIT {
 
     @Test
     void timeLimit_failsOnlyATaskWithoutANewCheckpoint() throws Exception {
-        closing(WorkerNode.start(lender("attic", 256)));
+        WorkerNode attic = closing(WorkerNode.start(lender("attic", 256)));
         GridExecutor pool = job(connect("ada", Role.USER), JobOptions.builder());
 
         assertThat(pool.submit(Tasks.endingInAttempt(3)).get(5, MINUTES)).isEqualTo(3);
+        assertThat(attic.stats().failed()).isZero();
         assertThatThrownBy(() -> pool.submit(Tasks.stuckAtACheckpoint()).get(5, MINUTES))
                 .hasCauseInstanceOf(TaskFailed.class)
                 .hasMessageContainingAll("wall-time", "new checkpoint");
@@ -289,23 +293,40 @@ class LongTasksIT {
         return steps.stream().filter(step -> step.startsWith("honest")).toList();
     }
 
+    private static void awaitMoreHonest(List<String> steps, int count) {
+        int before = honest(steps).size();
+        await().atMost(LONG).until(() -> honest(steps).size() >= before + count);
+    }
+
+    private static List<String> outvotedAt(Path keys) throws Exception {
+        return VoteHistoryFile.recordsOf(Identity.load(keys)).stream()
+                .filter(each -> each.outvoted() > 0)
+                .map(OwnerRecord::owner)
+                .toList();
+    }
+
     @Test
-    void quorum_withALiar_anAbsentLender_andAKilledMaster_givesTheChecksumOfThreads() throws Exception {
+    @Timeout(value = 40, unit = MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // for the full size
+    void quorum_withALiar_absentLenders_andAKilledMaster_givesTheChecksumOfThreads() throws Exception {
         List<String> steps = watchSteps();
         WorkerConfig cellar = lender("cellar", 384);
         WorkerNode leaving = closing(WorkerNode.start(cellar));
-        closing(WorkerNode.start(lender("attic", 256)));
+        WorkerNode attic = closing(WorkerNode.start(lender("attic", 256)));
         closing(WorkerNode.start(lender("liar", Search.LIARS_MEBIBYTES)));
         Path ada = issue("ada", Role.USER);
         Launched killed = search(ada);
 
-        await().atMost(LONG).until(() -> honest(steps).size() >= STEPS);
+        awaitMoreHonest(steps, STEPS / 2);
         leaving.close();
-        int beforeAbsence = steps.size();
-        await().atMost(LONG).until(() -> steps.size() >= beforeAbsence + STEPS / 2);
+        awaitMoreHonest(steps, STEPS * 2 / 5); // two minutes at the full size
+        closing(WorkerNode.start(cellar));
+        attic.pause(true);
+        awaitMoreHonest(steps, STEPS / 5);
+        attic.pause(false);
+        await().atMost(Launched.LONGEST).until(() -> !outvotedAt(ada).isEmpty());
         killed.kill();
         killed.awaitExit(LONG);
-        closing(WorkerNode.start(cellar));
+        assertThat(killed.out()).isEmpty();
         Launched resumed = search(ada);
 
         assertThat(resumed.awaitExit(Launched.LONGEST)).as("%s", resumed.err()).isZero();
@@ -318,6 +339,7 @@ class LongTasksIT {
                 .sum();
         assertThat(resumed.out()).containsExactly(String.valueOf(checksum));
         assertThat(steps).anyMatch(step -> step.startsWith("liar")).doesNotContain("foreign checkpoint");
+        assertThat(outvotedAt(ada)).containsExactly("liar");
         int needed = 2 * Search.TASKS * STEPS;
         assertThat(Set.copyOf(honest(steps)).size()).isEqualTo(needed);
         assertThat(honest(steps).size() - needed).as("repeated steps").isLessThanOrEqualTo(needed / 10);
