@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ import org.gridspace.job.TimingReport;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -279,13 +279,13 @@ class JobTimelinesTest {
     @Test
     void report_phases_haveTheColorsOfTheConsole() throws Exception {
         String html = report();
-        String phases = Files.readString(Path.of("web/src/lib/timings.ts"));
+        String phases = Files.readString(SourceCheckout.file("space-server/web-ui/web/src/lib/timings.ts"));
         assertThat(Pattern.compile("key: '(\\w+)Millis'.*color: '(\\w+)'")
                         .matcher(phases)
                         .results())
                 .hasSize(4)
                 .allMatch(phase -> html.contains("." + phase.group(1) + " { --c: var(--" + phase.group(2) + ") }"));
-        String styles = Files.readString(Path.of("web/src/style.css"));
+        String styles = Files.readString(SourceCheckout.file("space-server/web-ui/web/src/style.css"));
         assertThat(Pattern.compile("--(gray|c[124]|red|pale|line2): #\\w+")
                         .matcher(styles)
                         .results())
