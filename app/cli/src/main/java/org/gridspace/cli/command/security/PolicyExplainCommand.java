@@ -59,7 +59,7 @@ public final class PolicyExplainCommand extends BaseCommand {
     @Option(
             names = "--level",
             paramLabel = "LEVEL",
-            description = "Sandbox level to explain: full, os, jvm or process. Default: the"
+            description = "Sandbox level to explain: full, os or process. Default: the"
                     + " strongest level available on this machine.")
     private @Nullable String level;
 

@@ -11,8 +11,9 @@ final class MetricsTokenOption {
     @Option(
             names = "--metrics-token",
             paramLabel = "FILE",
-            description = "File with a bearer token that allows reading /metrics. Without a token, a scraper needs a"
-                    + " member certificate or, in a grid without credentials, must use loopback. Default: none.")
+            description =
+                    "File with a bearer token that allows reading /metrics. Without a token, a scraper needs a"
+                            + " member certificate or, in a grid without credentials, must use loopback as a user whom the grid admits. Default: none.")
     private @Nullable Path file;
 
     /** Validates the file and returns its token, or null if the option is absent. */
