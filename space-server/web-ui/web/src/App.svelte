@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { get, NO_CONSOLE, ofJob, post } from './lib/api';
+  import { NO_CONSOLE, ofJob, post } from './lib/api';
   import { findWith } from './lib/commands.svelte';
   import { type Grid, type Job, type JobList, originOf, presentWorkers, slotsInUse } from './lib/grid';
   import { isForPage } from './lib/keys';
   import { Live } from './lib/live.svelte';
+  import { checkLogin, login } from './lib/login.svelte';
+  import { outcome } from './lib/outcome.svelte';
   import { address, adjust, go, KEY, place } from './lib/place.svelte';
   import { Poll } from './lib/poll.svelte';
   import { choose, onSystemTheme, paint, theme } from './lib/theme';
@@ -19,7 +21,9 @@
   import Workers from './pages/Workers.svelte';
   import Away from './parts/Away.svelte';
   import Finder from './parts/Finder.svelte';
+  import Headline from './parts/Headline.svelte';
   import Icon from './parts/Icon.svelte';
+  import LoginState from './parts/LoginState.svelte';
   import RightsOf from './parts/RightsOf.svelte';
 
   interface Page {
@@ -31,10 +35,12 @@
     hot: boolean;
   }
 
+  const LOGIN_CHECK_MILLIS: number = 10_000;
+
   /** Whether the key in the URL, if any, has been exchanged for a login, which reading may require. */
-  let ready: boolean = $state(false);
-  let unlocked: boolean = $state(false);
-  let commit: string = $state('');
+  let hasTriedKey: boolean = $state(false);
+  let { unlocked, refusal, commit } = $derived(login());
+  let ready: boolean = $derived(hasTriedKey && refusal === '');
   let keyProblem: string = $state('');
   let finding: boolean = $state(false);
   let lastSpace: string = $state('');
@@ -48,7 +54,7 @@
     (): number => (names.value?.spaces.length ? 10_000 : 2000),
   );
   const grid: Poll<Grid> = new Poll(
-    () => (ready && onGrid ? '/api/grid' : null),
+    () => (ready && (onGrid || finding) ? '/api/grid' : null),
     () => (onJobs ? 5000 : 1000),
   );
   const jobs: Poll<JobList> = new Poll(() => (ready && onJobs && !here.detail ? '/api/jobs' : null));
@@ -79,7 +85,7 @@
       ? (live.frame?.queues.find((each) => each.className === here.detail)?.name ?? here.detail)
       : '',
   );
-  let trouble: string = $derived(onGrid ? gridTrouble() : spaceTrouble());
+  let trouble: string = $derived(!ready ? '' : onGrid ? gridTrouble() : spaceTrouble());
   let updatedAt: number = $derived(onGrid ? poll.at : live.at);
   let dataFrom: number = $derived.by((): number => {
     if (onGrid) {
@@ -103,7 +109,7 @@
     ];
   });
   let spacePages: Page[] = $derived.by((): Page[] => {
-    const figures = live.frame?.figures;
+    const figures = live.denial ? undefined : live.frame?.figures;
     return space === ''
       ? []
       : [
@@ -149,9 +155,8 @@
         keyProblem = (e as Error).message;
       });
     }
-    ready = true;
-    const nobody: { unlocked: boolean; commit: string } = { unlocked: false, commit: '' };
-    ({ unlocked, commit } = await get<typeof nobody>('/api/me').catch(() => nobody));
+    await checkLogin();
+    hasTriedKey = true;
   }
 
   function navigated(): void {
@@ -162,6 +167,11 @@
   }
 
   $effect((): void => live.watch(ready ? here.space : ''));
+  $effect(() => {
+    const timer: number = window.setInterval((): void => void (document.hidden || checkLogin()), LOGIN_CHECK_MILLIS);
+    return (): void => clearInterval(timer);
+  });
+  $effect((): void => void (poll.problem && !poll.problem.passes && checkLogin()));
   $effect((): void => findWith(names.value?.commandOptions ?? ''));
   $effect((): void => {
     if (here.space !== '') {
@@ -228,7 +238,9 @@
     {/if}
     <div class="foot">
       <span class="row" role="status">
-        {#if trouble}
+        {#if refusal || live.denial}
+          <i class="dot off"></i> No access
+        {:else if trouble}
           <i class="dot bad"></i> {onGrid ? 'Not live' : live.at ? `${time(live.behind)} behind` : 'No connection'}
         {:else if updatedAt}
           <i class="dot"></i> Live
@@ -236,9 +248,7 @@
           <i class="dot off"></i> Connecting
         {/if}
       </span>
-      <span title={unlocked ? '' : 'To make changes, open the address that the console printed.'}>
-        {unlocked ? 'Editing enabled' : 'Read-only'}
-      </span>
+      <LoginState space={here.space} />
       {#if commit && commit !== 'unknown'}<span class="wide">Commit {commit}</span>{/if}
     </div>
   </nav>
@@ -257,18 +267,24 @@
         </span>
       {/if}
       <span class="grow"></span>
-      {const invitation = $derived(`Find a ${onGrid ? 'job or worker' : 'class or entry'}`)}
-      <button class="ask" onclick={() => (finding = true)} aria-label={invitation}>
-        <Icon name="find" /><span class="grow words">{invitation}</span>
+      <button class="ask" onclick={() => (finding = true)} aria-label="Find a job, class or entry">
+        <Icon name="find" /><span class="grow words">Find a job, class or entry</span>
         <kbd>/</kbd>
       </button>
       <button class="icon" onclick={flip} aria-label="Switch theme"><Icon name="theme" /></button>
     </header>
+    {#if unlocked}<section class="phone" aria-label="Login"><LoginState space={here.space} /></section>{/if}
     {#if keyProblem}<p class="refused" role="alert">{keyProblem}</p>{/if}
     {#if trouble}<Away message={trouble} {dataFrom} />{/if}
     <main class={{ stale: trouble !== '' }}>
-      {#if !ready}
+      {#if refusal}
+        {const evidence = $derived(refusal.replace(/`([^`]+)`/g, '“$1”'))}
+        <div class="page"><Headline verdict={{ level: '', says: 'You are not logged in.', evidence }} /></div>
+      {:else if !ready}
         <p class="hint">Loading …</p>
+      {:else if live.denial}
+        {const verdict = $derived({ ...live.denial, says: `You may not read the space ${space}.` })}
+        <div class="page"><Headline {verdict} /></div>
       {:else if (here.page === 'entries' || here.page === 'history') && !onGrid}
         {#key space}<Entries {space} frame={live.frame} away={trouble !== ''} />{/key}
       {:else if here.page === 'dead' && live.frame}
@@ -296,6 +312,9 @@
       {:else}
         <GridPage grid={grid.value} current={grid.isCurrent} />
       {/if}
+      <div aria-live="polite">
+        {#if outcome()}<p class="outcome"><bdi>{outcome()}</bdi></p>{/if}
+      </div>
     </main>
   </div>
   <nav class="tabs" aria-label="Page tabs">
@@ -306,7 +325,7 @@
 </div>
 {#each editable as name (name)}<RightsOf space={name} />{/each}
 {#if finding}
-  <Finder {space} frame={live.frame} grid={grid.value} {pages} close={() => (finding = false)} />
+  <Finder {space} frame={live.denial ? null : live.frame} grid={grid.value} {pages} close={() => (finding = false)} />
 {/if}
 
 <style>
@@ -463,6 +482,20 @@
     background: var(--sunk);
     color: var(--text);
   }
+  .outcome {
+    position: fixed;
+    right: 20px;
+    bottom: 72px;
+    z-index: 6;
+    max-width: min(420px, calc(100vw - 40px));
+    padding: 10px 14px;
+    border: 1px solid var(--line2);
+    border-radius: 8px;
+    background: var(--panel);
+    box-shadow: var(--shadow);
+    pointer-events: none;
+  }
+  .phone,
   .tabs {
     display: none;
   }
@@ -482,6 +515,15 @@
       padding: 6px;
       border: 0;
       background: none;
+    }
+    .phone {
+      display: flex;
+      justify-content: space-between;
+      gap: 12px;
+      padding: 6px 14px;
+      border-bottom: 1px solid var(--line);
+      color: var(--dim);
+      font-size: 11.5px;
     }
     .words,
     kbd {

@@ -3,7 +3,7 @@ import type { ClassFigures, Overview } from './types';
 /** The class name that matches all entries. */
 export const ANY: string = 'java.lang.Object';
 
-/** A row of the class list: a class, one version of a class, or all classes. */
+/** A row of the class list: a class, one version of a class, or all of the user's classes. */
 export interface ClassRow {
   key: string;
   className: string;
@@ -22,7 +22,7 @@ export interface ClassRow {
 }
 
 /**
- * Returns the rows of the class list: the user's classes, all classes, and the grid's internal classes. A class with
+ * Returns the rows of the class list: the user's classes, their sum, and the grid's internal classes. A class with
  * several versions is followed by a row for each version.
  */
 export function rowsOf(frame: Overview | null): ClassRow[] {
@@ -33,7 +33,14 @@ export function rowsOf(frame: Overview | null): ClassRow[] {
     const whole: ClassRow = sum(className, versions);
     return versions.length === 1 ? [whole] : [whole, ...versions.map(version)];
   });
-  const all: ClassRow = { ...sum(ANY, classes), name: 'All classes', isAll: true, isInternal: false };
+  const all: ClassRow = {
+    ...sum(
+      ANY,
+      classes.filter((each) => !each.internal),
+    ),
+    name: 'All your classes',
+    isAll: true,
+  };
   return [...rows.filter((row) => !row.isInternal), all, ...rows.filter((row) => row.isInternal)];
 }
 

@@ -130,15 +130,16 @@ export function isConsumer(job: Job): boolean {
   return job.notes.some(({ cause }) => cause === 'consumer');
 }
 
-/** Returns how much has ended: "7,418 of 10,000 tasks". Cancelled elements do not count, as most were never sent. */
+/** Returns how much has ended: "7,418 of 10,000 tasks". Cancelled work does not count. */
 export function progressOf(job: Job): string {
   const work: Work = workOf(job);
-  const ended: number = total([work.returned, work.failed, job.elements ? 0 : work.cancelled], (each) => each);
+  const ended: number = total([work.returned, work.failed], (each) => each);
   const all: string = `${work.totalKnown ? '' : 'at least '}${counted(work.total, work.unit.slice(0, -1))}`;
+  const cancelled: string = work.cancelled > 0 ? `, ${count(work.cancelled)} cancelled` : '';
   if (isConsumer(job)) {
     return `Consumer, ${counted(ended, 'attempt')} so far`;
   }
-  return work.total < 0 ? 'Unknown number of tasks' : `${count(ended)} of ${all}`;
+  return work.total < 0 ? 'Unknown number of tasks' : `${count(ended)} of ${all}${cancelled}`;
 }
 
 export function hasStragglers(job: Job): boolean {

@@ -1,5 +1,6 @@
+import { checkLogin } from './login.svelte';
 import { LATE } from './poll.svelte';
-import type { Overview } from './types';
+import type { Alert, Overview } from './types';
 
 /** The reason why updates have stopped: the console or the space is not responding, or the space is unknown. */
 export type Trouble = 'console' | 'space' | 'unknown';
@@ -32,7 +33,12 @@ export class Live {
       return 'unknown';
     }
     const isLate: boolean = this.#now - Math.max(this.at, this.#since) > (this.frame ? LATE : 2 * LATE);
-    return this.#code !== 0 || isLate ? 'console' : this.frame?.awayMillis ? 'space' : null;
+    return this.#code !== 0 || isLate ? 'console' : this.frame?.awayMillis && !this.denial ? 'space' : null;
+  }
+
+  /** The reason why the space may not be read although it responds. The frame must then not be shown. */
+  get denial(): Alert | undefined {
+    return this.frame?.alerts.find(({ cause }) => cause === 'denied');
   }
 
   /** The age of the displayed data in milliseconds. */
@@ -74,13 +80,18 @@ export class Live {
     socket.onmessage = (message: MessageEvent<string>): void => {
       if (socket === this.#socket) {
         const frame: Overview = JSON.parse(message.data) as Overview;
-        this.frame = frame.loading ? null : frame;
+        const hasFigures: boolean = frame.figures.heapMost > 0;
+        const { alerts, awayMillis } = frame;
+        this.frame = frame.loading ? null : hasFigures || !this.frame ? frame : { ...this.frame, alerts, awayMillis };
         this.at = Date.now();
         this.#code = 0;
         this.#failures = 0;
       }
     };
-    socket.onclose = (event: CloseEvent): void => {
+    socket.onclose = async (event: CloseEvent): Promise<void> => {
+      if (socket === this.#socket) {
+        await checkLogin(); // a browser does not tell a refused connection from a failed one
+      }
       if (socket === this.#socket) {
         this.#code = event.code;
         this.#failures++;

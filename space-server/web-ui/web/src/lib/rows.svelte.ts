@@ -1,4 +1,5 @@
 import { of, post, Problem } from './api';
+import { ANY } from './classes';
 import type { FieldName, Filter, Line, Listing, Shown } from './types';
 
 const PAGE: number = 128;
@@ -22,6 +23,8 @@ export class Rows {
   fields: FieldName[] = $state.raw([]);
   /** The last scanned entry ID, shown as progress until a match is found. */
   reached: number = $state(0);
+  /** The time at which the first of the rows were read, or 0. They are not read again unless the user asks. */
+  at: number = $state(0);
   busy: boolean = $state(false);
   problem: string = $state('');
   atStart: boolean = $state(true);
@@ -128,6 +131,7 @@ export class Rows {
 
   #kept(): Line[] {
     const kept: Line[] = this.#old ? [] : this.lines;
+    this.at = this.#old ? Date.now() : this.at;
     this.#old = false;
     return kept;
   }
@@ -155,7 +159,7 @@ export class Rows {
       for (;;) {
         const got: Listing = await post<Listing>(
           of(this.#space, '/entries'),
-          { ...this.#filter, beyond: from, newestFirst, count: PAGE },
+          { ...this.#filter, internal: this.#filter.class !== ANY, beyond: from, newestFirst, count: PAGE },
           stop,
         );
         this.reached = got.reached;

@@ -58,14 +58,29 @@ const COMPARISONS: Record<string, string> = {
   '>=': 'at least',
 };
 
-/** Splits a search such as "Order city=New York amount>5" into a class name and its conditions. */
+const FIELD: string = String.raw`[\p{L}\d_$]+`;
+const CONDITION: RegExp = new RegExp(
+  String.raw`\s(${FIELD})(!=|<=|>=|[=<>])("(?:[^"\\]|\\.)*"(?=\s|$)|.*?(?=\s+${FIELD}(?:!=|[=<>])|$))`,
+  'gu',
+);
+
+/** Splits a search such as `Order city=New York id="A-1007"` into a class name and its conditions. */
 export function parseSearch(text: string): { name: string; where: Test[] } {
-  const [name = '', ...conditions] = text.split(/\s+(?=[\p{L}\d_$]+(?:!=|[=<>]))/u);
-  const where: Test[] = conditions.map((condition): Test => {
-    const [, field = '', operator = '', value = ''] = /^(.+?)(!=|<=|>=|[=<>])(.*)$/.exec(condition) ?? [];
-    return { field, comparison: COMPARISONS[operator] ?? 'is', value };
-  });
-  return { name, where };
+  const where: Test[] = [...text.matchAll(CONDITION)].map(([, field = '', operator = '', value = '']): Test => ({
+    field,
+    comparison: COMPARISONS[operator] ?? 'is',
+    value: unquoted(value),
+  }));
+  return { name: text.split(/\s/, 1)[0] ?? '', where };
+}
+
+/** Reads a string as the command `history` prints it. Returns any other text as it is. */
+function unquoted(value: string): string {
+  try {
+    return value.startsWith('"') ? (JSON.parse(value) as string) : value;
+  } catch {
+    return value;
+  }
 }
 
 /** Saves the conditions in the console, because a URL contains no values, and returns the address of their history. */

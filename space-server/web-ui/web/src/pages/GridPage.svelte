@@ -143,16 +143,19 @@
           <thead class="sr"><tr><th>Space</th><th>Jobs</th><th>Entries</th></tr></thead>
           <tbody>
             {#each grid.spaces as space (space.name)}
+              {const isDenied = $derived(problemsOf(space).some(({ cause }) => cause === 'denied'))}
               <tr>
                 <td class="name"><a href={address(space.name)}><b>{space.name}</b></a></td>
                 <td class="dim">
                   {#if space.loading}Loading …
+                  {:else if isDenied}
+                    <span class="tag">no access</span>
                   {:else if space.awayMillis > 0}
                     <span class="tag bad">no response for {time(space.awayMillis)}</span>
                   {:else if space.openJobs > 0}{counted(space.openJobs, 'job')}{/if}
                 </td>
                 <td class="right num dim">
-                  {#if space.answeredMillis > 0}{count(space.entries)}
+                  {#if space.answeredMillis > 0 && !isDenied}{count(space.entries)}
                     {space.entries === 1 ? 'entry' : 'entries'}{/if}
                 </td>
               </tr>

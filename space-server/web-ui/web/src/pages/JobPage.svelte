@@ -66,7 +66,7 @@
   {/if}
   <JobFailures job={job.job} pause={2 * pause} />
   <SlowestTasks {names} tasks={timings.value?.slowest ?? []} show={(span) => stream?.reveal(span)} />
-  <JobOutput job={job.job} pause={2 * pause} />
+  <JobOutput job={job.job} hasElements={Boolean(job.elements)} {names} pause={2 * pause} />
 </div>
 
 <style>

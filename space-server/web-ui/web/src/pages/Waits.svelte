@@ -12,7 +12,12 @@
 
   let { space, frame }: { space: string; frame: Overview | null } = $props();
 
-  const names: Record<string, string> = { bad: 'cannot be served', warn: 'held', ok: 'normal', '': 'new' };
+  const names: Record<string, string> = {
+    bad: 'cannot be served',
+    warn: 'held',
+    ok: 'normal',
+    '': 'not fully checked',
+  };
   let waits = $state.raw<WaitLine[] | null>(null);
   let verdict = $state.raw<Verdict | null>(null);
   let problem: string = $state('');
@@ -77,7 +82,7 @@
           >
             <span class="row">
               <b class="grow cut">{wait.count > 1 ? `${count(wait.count)} × ` : ''}{wait.who}</b>
-              <span class="tag {wait.level}">{names[wait.level]}</span>
+              <span class="tag {wait.level}">{wait.says ? names[wait.level] : 'new'}</span>
             </span>
             <span class="mono dim cut"><bdi>{wait.wanted}</bdi></span>
             <span class="row dim">

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { post } from '../lib/api';
+  import { tell } from '../lib/outcome.svelte';
   import Ask from './Ask.svelte';
 
   /** A button that sends one change after confirmation. The children describe its effect. */
@@ -12,17 +13,23 @@
     path: string;
     body?: object;
     danger?: boolean;
+    /** Returns a sentence for a change whose effect the page may not show. */
+    tells?: (answer: { changed: number }) => string;
     done?: () => void;
     children: Snippet;
   }
-  let { label, action = label, question, path, body = {}, danger = false, done, children }: Props = $props();
+  let { label, action = label, question, path, body = {}, danger = false, tells, done, children }: Props = $props();
 
   /** The change as it was when the dialog opened, because the page around it keeps changing. */
   let asked: { question: string; path: string; body: object } | null = $state.raw(null);
 
   async function act(): Promise<void> {
     if (asked) {
-      await post(asked.path, asked.body);
+      const describe: Props['tells'] = tells;
+      const answer: { changed: number } = await post(asked.path, asked.body);
+      if (describe) {
+        tell(describe(answer));
+      }
       done?.();
     }
   }

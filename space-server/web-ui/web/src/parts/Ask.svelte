@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { countAsOpen } from '../lib/dialogs.svelte';
   import { closedByEscape } from '../lib/keys';
 
   interface Props {
@@ -17,6 +18,7 @@
   let busy: boolean = $state(false);
 
   $effect(() => closedByEscape(close));
+  $effect(countAsOpen);
 
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();

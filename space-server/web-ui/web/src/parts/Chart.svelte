@@ -27,6 +27,7 @@
   let { label, times, lines, spanMillis = 300_000, stacked = false, height = 190 }: Props = $props();
 
   const STEPS: number[] = Array.from({ length: 27 }, (_, i) => ([1, 2, 5][i % 3] ?? 1) * 10 ** (Math.floor(i / 3) - 1));
+  const MINUTES: number[] = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440];
   const clocks: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
   let holder: HTMLElement | undefined = $state();
   let plot: uPlot | null = null;
@@ -82,6 +83,7 @@
             grid: { show: false },
             size: 30,
             space: 70,
+            incrs: MINUTES.map((minutes) => minutes * 60), // the labels have no seconds
             values: (_u, marks): string[] => marks.map((at) => clocks.format(at * 1000)),
           },
           {

@@ -6,6 +6,7 @@
   import type { Line, Listing } from '../lib/types';
   import { bytes, moment, quotedBlank, time } from '../lib/words';
   import Ask from './Ask.svelte';
+  import Clamp from './Clamp.svelte';
   import EntryEditor from './EntryEditor.svelte';
   import EntryStory from './EntryStory.svelte';
   import Hold from './Hold.svelte';
@@ -91,20 +92,21 @@
     <h2 class="grow cut">{name} <span class="mono dim">{entry}</span></h2>
     <button class="close" onclick={close} aria-label="Close"><Icon name="close" /></button>
   </header>
-  {#if problem && !listing}
-    <p class="hint" role="alert">{problem}</p>
-  {:else if listing && !line}
+  {#if problem}<p class="hint" role="alert">{listing ? 'Not up to date: ' : ''}{problem}</p>{/if}
+  {#if listing && !line}
     <p class="hint">This entry no longer exists.</p>
   {:else if listing && line}
     {#each listing.fields as field, i (field.name)}
       {const value = $derived(line.values[i])}
       <div class="value">
         <span class="dim">{field.name}<br /><small>{field.declared}</small></span>
-        <span class="text">
+        <div class="text">
           {#if !value || value.kind === 'null'}<span class="faint">null</span>
           {:else}
-            {#if value.parts.length > 0}<PartLines parts={value.parts} />
-            {:else}<bdi>{quotedBlank(value) || value.line || value.text}</bdi>{/if}
+            <Clamp label={value.whole ? 'Show all' : 'Show more'}>
+              {#if value.parts.length > 0}<PartLines parts={value.parts} />
+              {:else}<bdi>{quotedBlank(value) || value.line || value.text}</bdi>{/if}
+            </Clamp>
             {#if value.kind === 'bytes' && value.bytes > 60 && !broken.includes(i)}
               <img
                 src={of(space, `/entries/${entry}/${field.place}/image`)}
@@ -117,7 +119,7 @@
               <a class="link" href={of(space, `/entries/${entry}/${field.place}/content`)} download>Download</a>
             {/if}
           {/if}
-        </span>
+        </div>
       </div>
     {/each}
     <ol>
@@ -237,7 +239,7 @@
   .text {
     overflow-wrap: anywhere;
   }
-  .text > bdi {
+  .text bdi {
     white-space: pre-wrap;
   }
   img {

@@ -2,6 +2,7 @@
   import { get, of, post } from '../lib/api';
   import type { Line } from '../lib/types';
   import Ask from './Ask.svelte';
+  import TextField from './TextField.svelte';
 
   /** The dialog that replaces an entry or writes a copy. It sends only the fields that the user has changed. */
   interface Props {
@@ -89,8 +90,8 @@
           <span class="tag" title="This value cannot be entered as text, and stays as it is">kept</span>
         {:else}
           <label for={id}>{input.name} <small>{input.declared}</small></label>
-          {#if /[\r\n]/.test(input.text ?? '')}
-            <textarea {id} class="field" rows="3" name={input.name} {placeholder} bind:value={texts[i]}></textarea>
+          {#if input.kind === 'string' || /[\r\n]/.test(input.text ?? '')}
+            <TextField {id} name={input.name} {placeholder} bind:text={texts[i]} />
           {:else}
             <input
               {id}
@@ -169,10 +170,5 @@
   }
   .row input {
     margin: 0;
-  }
-  textarea {
-    color: inherit;
-    font: inherit;
-    resize: vertical;
   }
 </style>

@@ -7,11 +7,13 @@
 
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import { ANY } from '../lib/classes';
   import { isForPage } from '../lib/keys';
   import { type Latest, Rows } from '../lib/rows.svelte';
   import type { FieldName, Filter, Line, Shown } from '../lib/types';
   import { bytes, count, moment, quotedBlank, time } from '../lib/words';
   import ColumnChooser from './ColumnChooser.svelte';
+  import NoMatch from './NoMatch.svelte';
 
   interface Props {
     space: string;
@@ -45,26 +47,30 @@
   let first = $derived(Math.max(0, Math.floor(top / ROW) - 4));
   let visible = $derived(rows.lines.slice(first, first + Math.ceil(height / ROW) + 8));
   let least = $derived(width < NARROW ? 80 : 100);
-  let fitting = $derived(Math.max(1, Math.floor((width - BESIDE) / (least + GAP))));
+  let classColumns: number = $derived(filter.class === ANY ? 1 : 0);
+  let fitting = $derived(Math.max(1, Math.floor((width - BESIDE) / (least + GAP)) - classColumns));
   let names = $derived(rows.fields.map((field) => field.name));
   let filtered = $derived(filter.where.map((test) => test.field).filter((name) => names.includes(name)));
   /** Unless the user has chosen, as many columns as fit, starting with those of the filter. */
   let wanted = $derived(choices.get(filter.class) ?? [...new Set([...filtered, ...names])].slice(0, fitting));
   let columns = $derived(names.filter((name) => wanted.includes(name)));
-  let template = $derived(`74px repeat(${columns.length || 1}, minmax(0, 1fr)) 76px`);
-  let leastWidth = $derived(columns.length > fitting ? `${BESIDE + columns.length * (least + GAP)}px` : undefined);
+  let template = $derived(`74px repeat(${(columns.length || 1) + classColumns}, minmax(0, 1fr)) 76px`);
+  let leastWidth = $derived(
+    columns.length > fitting ? `${BESIDE + (columns.length + classColumns) * (least + GAP)}px` : undefined,
+  );
   let atTop = $derived(rows.lines[Math.floor(top / ROW)]?.entry ?? 0);
+  let extent: string = $derived(
+    filter.where.length === 0
+      ? `${count(total)} in the space now`
+      : `${rows.atStart && rows.atEnd ? '' : 'at least '}${count(rows.lines.length)} matching`,
+  );
 
   $effect(() => {
     void written;
     const fresh: Rows = new Rows(space, filter);
     rows = fresh;
     top = 0;
-    void fresh.from(untrack(() => chosen) || 1).then(async (): Promise<void> => {
-      if (!fresh.atStart && !fresh.problem) {
-        shift(await fresh.up()); // a short list cannot be scrolled to load the older entries
-      }
-    });
+    untrack((): void => void load(fresh, chosen || 1));
     return (): void => fresh.close();
   });
   $effect((): void => {
@@ -79,6 +85,14 @@
     wasAway = away;
   });
   $effect((): void => learn(rows.fields));
+
+  async function load(into: Rows, from: number): Promise<void> {
+    await into.from(from);
+    view?.scrollTo({ top: 0 });
+    if (!into.atStart && !into.problem) {
+      shift(await into.up()); // a short list cannot be scrolled to load the older entries
+    }
+  }
 
   async function scrolled(): Promise<void> {
     if (!view || rows.problem) {
@@ -173,6 +187,7 @@
   >
     <div class="head" style:min-width={leastWidth} style:grid-template-columns={template} aria-hidden="true">
       <span>Number</span>
+      {#if classColumns > 0}<span>Class</span>{/if}
       {#each columns as name (name)}<span class="cut">{name}</span>{:else}<span></span>{/each}
       <span class="right">State, lease</span>
     </div>
@@ -190,6 +205,7 @@
           onclick={() => choose(line.entry)}
         >
           <span class="mono dim">{line.entry}</span>
+          {#if classColumns > 0}<span class="cut" title={line.className}>{line.name}</span>{/if}
           {#each columns as name (name)}
             {const value = $derived(line.values[names.indexOf(name)])}
             <span class={['cut', { num: value && isNumber(value) }]}>
@@ -208,26 +224,33 @@
       {/each}
     </div>
     {#if rows.problem && !away}<p class="hint" role="alert">{rows.problem}</p>
-    {:else if !rows.problem && rows.lines.length === 0 && !rows.busy}<p class="hint">
-        {filter.where.length ? 'Nothing matches.' : 'There are no entries of this class.'}
-      </p>{/if}
+    {:else if !rows.problem && rows.lines.length === 0 && !rows.busy}
+      {#if filter.where.length > 0}<NoMatch {space} {filter} />
+      {:else}<p class="hint">There are no entries.</p>{/if}
+    {/if}
   </div>
 </div>
 <div class="below">
   <span class="num grow cut" role="status">
     {#if rows.busy && rows.lines.length === 0}Searched up to #{count(rows.reached)} of #{count(last)} …
-    {:else if atTop}from #{count(atTop)} · {count(total)} of this class{/if}
+    {:else if atTop}from #{count(atTop)} · {extent}{/if}
   </span>
-  <input
-    type="range"
-    min="1"
-    max={Math.max(1, last)}
-    value={atTop || 1}
-    onchange={(event) => void jump(event.currentTarget.valueAsNumber)}
-    aria-label="Jump to entry number"
-  />
-  <button class="link" onclick={() => void oldest()}>Oldest</button>
-  <button class="link" onclick={() => void newest()}>Newest</button>
+  {#if rows.at}
+    <span class="num">Listed at {moment(rows.at)}</span>
+    <button class="link" onclick={() => void load(rows, rows.atStart && top < ROW ? 1 : atTop)}>Refresh</button>
+  {/if}
+  <span class="row">
+    <input
+      type="range"
+      min="1"
+      max={Math.max(1, last)}
+      value={atTop || 1}
+      onchange={(event) => void jump(event.currentTarget.valueAsNumber)}
+      aria-label="Jump to entry number"
+    />
+    <button class="link" onclick={() => void oldest()}>Oldest</button>
+    <button class="link" onclick={() => void newest()}>Newest</button>
+  </span>
 </div>
 
 <style>
@@ -288,15 +311,19 @@
   .below {
     display: flex;
     flex: none;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 12px;
+    gap: 4px 12px;
     padding: 7px 14px;
     border-top: 1px solid var(--line);
     color: var(--dim);
     font-size: 12px;
   }
+  [role='status'] {
+    flex-basis: 190px;
+  }
   input {
-    width: clamp(80px, 26%, 240px);
+    width: clamp(80px, 11vw, 240px);
     accent-color: var(--accent);
   }
 </style>

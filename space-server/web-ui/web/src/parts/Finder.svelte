@@ -24,9 +24,25 @@
     resolve?: () => Promise<string>;
   }
 
-  let prompt: string = $derived(grid ? 'Job, worker, space or page' : 'Class, entry number, page, or Order id=A-1007');
+  const prompt: string = 'Job, worker, class, entry number, or Order id=A-1007';
   let text: string = $state('');
   let at: number = $state(0);
+  /** The classes of the open space, and then the queues of the others. */
+  let classes = $derived([
+    ...rowsOf(frame).flatMap((row) => (row.isAll ? [] : [{ ...row, space }])),
+    ...(grid?.spaces ?? [])
+      .filter((each) => !frame || each.name !== space)
+      .flatMap((each) =>
+        each.queues.map(({ name, className }) => ({
+          name,
+          className,
+          space: each.name,
+          type: 0,
+          version: '',
+          entries: 0,
+        })),
+      ),
+  ]);
   let hits: Hit[] = $derived(find(text.trim()));
 
   $effect(() => closedByEscape(close));
@@ -39,19 +55,20 @@
     }
     const small: string = wanted.toLowerCase();
     const { name, where } = parseSearch(wanted);
-    for (const row of rowsOf(frame)) {
-      if (where.length > 0 && !row.isAll && !row.type && row.className.toLowerCase().includes(name.toLowerCase())) {
+    for (const row of classes) {
+      const elsewhere: string = frame && row.space === space ? '' : ` in ${row.space}`;
+      if (where.length > 0 && !row.type && row.className.toLowerCase().includes(name.toLowerCase())) {
         found.push({
           name: `${row.name}${wanted.slice(name.length)}`,
-          what: 'history of the matching entries',
-          to: address(space, 'history', row.className),
-          resolve: () => addressOfHistory(space, row.className, where),
+          what: `history of the matching entries${elsewhere}`,
+          to: address(row.space, 'history', row.className),
+          resolve: () => addressOfHistory(row.space, row.className, where),
         });
-      } else if (!row.isAll && `${row.className} ${row.version}`.toLowerCase().includes(small)) {
+      } else if (`${row.className} ${row.version}`.toLowerCase().includes(small)) {
         found.push({
           name: row.version ? `${row.name} · ${row.version}` : row.name,
-          what: `${short(row.entries)} entries`,
-          to: address(space, 'entries', row.className, { type: row.type }),
+          what: elsewhere ? `class${elsewhere}` : `${short(row.entries)} entries`,
+          to: address(row.space, 'entries', row.className, { type: row.type }),
         });
       }
     }
@@ -119,7 +136,7 @@
       {/each}
     </div>
     {#if hits.length === 0}<p class="none">
-        No results. To search a space by value, enter a class and a condition, as in Order id=A-1007.
+        No results. To search by value, enter a class and a condition, as in Order id=A-1007.
       </p>{/if}
   </div>
 </div>

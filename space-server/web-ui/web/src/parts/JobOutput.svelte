@@ -5,10 +5,24 @@
   import Notes from './Notes.svelte';
 
   /** Shows the last lines that the tasks of a job have printed, or that one of them has printed. */
-  let { job, pause }: { job: string; pause: number } = $props();
+  interface Props {
+    job: string;
+    hasElements: boolean;
+    /** The labels of slow and failed tasks, by their numbers. */
+    names: Record<number, string>;
+    pause: number;
+  }
+  let { job, hasElements, names, pause }: Props = $props();
 
   let typed: string = $state('');
-  let task: string | undefined = $derived(/^\d{1,9}$/.exec(typed.trim())?.[0]);
+  let number: string | undefined = $derived(/^(?:task )?(\d{1,9})$/.exec(typed.trim())?.[1]);
+  /** The last task whose label has the typed number, as in "batch with element 150 (a.jpg)". */
+  let ofElement: [string, string] | undefined = $derived(
+    Object.entries(names)
+      .reverse()
+      .find(([, label]) => /^(?:batch with )?(?!task )\S+ (\d+)/.exec(label)?.[1] === typed.trim()),
+  );
+  let task: string | undefined = $derived(ofElement?.[0] ?? number);
   const output: Poll<Output> = new Poll(
     () => ofJob(job, `/output${task ? `?task=${task}` : ''}`),
     () => pause,
@@ -18,8 +32,18 @@
 <section class="card output">
   <header>
     <h2 class="grow">Output</h2>
-    <label class="row dim">Only task <input class="field" inputmode="numeric" size="7" bind:value={typed} /></label>
+    <label class="row dim">Only task or element <input class="field" size="7" bind:value={typed} /></label>
   </header>
+  {#if ofElement && task !== number}
+    <p class="note">
+      This is the output of task {task}, which ran <bdi>{ofElement[1]}</bdi>.
+      <button class="link" onclick={() => (typed = `task ${number}`)}>Show task {number} instead</button>
+    </p>
+  {:else if /^\d+$/.test(typed.trim()) && !ofElement && hasElements}
+    <p class="note">
+      This is the output of task {task}. Only the first failed and slow elements can be found by number.
+    </p>
+  {/if}
   {#if output.latest?.lines.length}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the lines must scroll by keyboard) -->
     <div class="listing mono scroll" role="region" aria-label="Lines of output" tabindex="0">

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { steady } from '../lib/dialogs.svelte';
   import type { Problem, Statement } from '../lib/grid';
   import { counted } from '../lib/words';
   import Headline from './Headline.svelte';
@@ -15,9 +16,10 @@
     /** Shows the buttons that mend a problem. */
     mend?: Snippet<[Problem]>;
   }
-  let { problems, doubts = [], calm, namesSpace = false, mend }: Props = $props();
+  let { problems: latest, doubts = [], calm, namesSpace = false, mend }: Props = $props();
 
   const MOST_LINES: number = 6;
+  let problems: Problem[] = $derived.by(steady(() => latest));
   let all: boolean = $state(false);
   /** The key leaves out numbers, so that a line stays open while its figures change. */
   let lines: { key: string; problem: Problem }[] = $derived.by(() => {

@@ -49,6 +49,7 @@
             question="Run the schedule “{each.name}” now?"
             path={of(space, '/schedules/run')}
             body={{ name: each.name }}
+            tells={() => 'The schedule is due now. A program that declares it writes its entry.'}
           >
             The schedule writes its entry once, as soon as a program that declares it is running. Its later times stay.
           </Action>

@@ -7,7 +7,7 @@
 </script>
 
 <section class="card says {verdict.level}" aria-label="Why">
-  <i class="dot {verdict.level}"></i>
+  <i class="dot {verdict.level || 'off'}"></i>
   <div>
     <h2>{verdict.says}</h2>
     {#if verdict.more}<p>{verdict.more}</p>{/if}

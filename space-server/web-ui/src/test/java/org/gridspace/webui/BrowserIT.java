@@ -86,6 +86,8 @@ class BrowserIT {
         }
     }
 
+    record Letter(String text) {}
+
     @BeforeAll
     static void start() throws Exception {
         chromium = Browser.start();
@@ -179,6 +181,13 @@ class BrowserIT {
         await(".problem a", "See why").click();
         await("main h2", "No Order has the state “shiped”.");
         await(".nav[aria-current]", "Waits");
+
+        await(".nav", "Grid").click();
+        await("h1", "Grid");
+        browser.findElement(By.tagName("body")).sendKeys("/");
+        await("[role=dialog] input", "").sendKeys("Order customer=\"hedy\" state=paid");
+        await("[role=option]", "history of the matching entries in shop").click();
+        await(".stories article", "hedy");
     }
 
     @Test
@@ -294,6 +303,12 @@ class BrowserIT {
         browser.navigate().refresh();
         await("aside", "Written");
         await(".chip", "599");
+        await(".below", "· 1 matching");
+
+        await("button", "+ Field").click();
+        browser.findElements(By.cssSelector(".query select")).get(0).sendKeys("customer");
+        browser.findElement(By.cssSelector(".query input")).sendKeys("Ken", Keys.ENTER);
+        assertThat(await(".view", "“ken”").getText()).contains("Nothing matches");
     }
 
     @Test
@@ -384,6 +399,40 @@ class BrowserIT {
         await("aside button", "Take…").click();
         await("dialog button", "Take it").click();
         await("aside", "This entry no longer exists");
+        await(".foot button", "Log out").click();
+        await(".foot", "Read-only");
+    }
+
+    @Test
+    void edit_changesOnlyWhatWasTyped_andTheListHasItsTime() throws Exception {
+        String lines = "a\r\nb\nc\rd\r\n".repeat(40);
+        var remote = new RemoteSpace(space.address());
+        remote.typed().write(new Letter(lines), TypedSpace.FOREVER);
+        chromium.open(console.unlockedUri() + "&/shop/entries/"
+                + Letter.class.getName().replace("$", "%24"));
+        await(".line", "a").click();
+        await("aside button", "Show all");
+        await("aside button", "Renew…").click();
+        await("dialog button", "Renew").click();
+        await("dialog input:invalid", "");
+        await("dialog button", "Cancel").click();
+
+        await("aside button", "Edit…").click();
+        await("dialog textarea", "").sendKeys("x", Keys.chord(Keys.CONTROL, Keys.HOME), "y", Keys.ENTER);
+        await("dialog button", "Save").click();
+
+        await(".line", "y");
+        assertThat(remote.typed().take(Query.of(Letter.class), Duration.ZERO))
+                .contains(new Letter("y\r\n" + lines + "x"));
+        remote.typed().write(new Letter("next"), TypedSpace.FOREVER);
+        await(".below", "Listed at");
+        await(".below button", "Refresh").click();
+        await(".line", "next");
+        remote.typed().take(Query.of(Letter.class), Duration.ZERO);
+        await(".class", "All your classes").click();
+        await(".line", "Order");
+        browser.manage().window().setSize(Browser.PHONE);
+        await(".phone", "Log out");
         browser.manage().deleteAllCookies();
     }
 

@@ -71,7 +71,11 @@ class JobPagesIT {
                 1,
                 List.of(new JobDetails.MachineCount("machine" + MARKUP, 1)));
         markupJob = writeJob("name" + MARKUP, "machine" + MARKUP, 40, List.of(failure));
-        write(new JobNames(7, Map.of(0, "slow" + MARKUP), List.of(List.of("element" + MARKUP)), Set.of())
+        write(new JobNames(
+                        7,
+                        Map.of(0, "slow" + MARKUP, 3, "batch with element 150 (a.jpg)"),
+                        List.of(List.of("element" + MARKUP)),
+                        Set.of())
                 .toEntry(markupJob, 1));
         LogEntry output = LogEntry.template(markupJob);
         output.first = 0L;
@@ -269,6 +273,12 @@ class JobPagesIT {
         browser.until(
                 "only the line of task 4",
                 () -> !browser.await(".output", "second line").getText().contains("printed<"));
+
+        browser.await(".output input", "").sendKeys(Keys.BACK_SPACE, "150");
+
+        assertThat(browser.await(".output", "printed<").getText())
+                .contains("task 3")
+                .doesNotContain("second line");
     }
 
     @Test
@@ -331,6 +341,7 @@ class JobPagesIT {
                 browser.await("button.cancel", "Cancel job…").click();
                 browser.await("dialog button.danger", "Cancel the job").click();
                 browser.await(".verdict[data-cause=cancelled]", "");
+                browser.await(".progress h2", "0 of 1 task, 1 cancelled");
                 browser.until("the cancellation of the task", task::isCancelled);
             } finally {
                 task.cancel(true);
@@ -406,8 +417,14 @@ class JobPagesIT {
         open("/jobs");
         assertThat(browser.await("main", "Internal to the grid").getText()).doesNotContain("TimingEntry");
         browser.await("main a", "Internal to the grid").click();
+        browser.await(".classes", "TimingEntry");
+        browser.driver().findElement(By.tagName("body")).sendKeys("/");
+        WebElement search = browser.await("[role=dialog] input", "");
+        search.sendKeys("large");
+        browser.await("[role=option]", "job");
+        search.sendKeys(Keys.ESCAPE);
         assertThat(browser.await(".classes", "TimingEntry").getText())
-                .containsSubsequence("All classes", "Internal to the grid", "TimingEntry");
+                .containsSubsequence("All your classes", "Internal to the grid", "TimingEntry");
     }
 
     @ParameterizedTest

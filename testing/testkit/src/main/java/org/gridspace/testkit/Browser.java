@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,27 @@ public record Browser(ChromeDriver driver) implements AutoCloseable {
 
     /** Starts the browser, or skips the calling test if it is not installed. */
     public static Browser start() {
+        return start(new ChromeOptions().setBinary(BROWSER.toString()));
+    }
+
+    /**
+     * Starts the browser on a simulated machine. Its driver stays on this one, and talks to it through a pipe.
+     *
+     * @param machine the command prefix that selects the machine
+     * @param folder receives a script
+     */
+    public static Browser startOn(List<String> machine, Path folder) throws IOException {
+        Path script = Files.writeString(
+                folder.resolve("browser"),
+                "#!/bin/sh\nexec " + String.join(" ", machine) + " " + BROWSER + " \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        return start(new ChromeOptions()
+                .setBinary(script.toString())
+                .addArguments("--remote-debugging-pipe", "--no-proxy-server"));
+    }
+
+    private static Browser start(ChromeOptions options) {
         assumeTrue(Files.isExecutable(BROWSER) && Files.isExecutable(DRIVER), "needs chromium and chromium-driver");
-        var options = new ChromeOptions();
-        options.setBinary(BROWSER.toString());
         options.addArguments(
                 "--headless=new",
                 "--window-size=" + DESK.width + "," + DESK.height,

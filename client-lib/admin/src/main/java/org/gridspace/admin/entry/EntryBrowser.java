@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.admin.field.FieldValueFormat;
@@ -24,6 +25,7 @@ import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.insight.Story;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, filters and inspects the entries of a space, with their field values as text. Thread-safe. */
@@ -121,33 +123,39 @@ public final class EntryBrowser {
             throws IOException {
         SpaceClient space = poller.space();
         var question = new Question.Browse(filter, beyond, newestFirst, count);
-        CompletableFuture<Answer.Page> page = version == 0
-                ? user.look(space, question, Answer.Page.class)
+        return version == 0
+                ? list(space, question, type -> true)
                 : space.queries()
                         .typesOf(List.of(version))
-                        .thenCompose(types ->
-                                ofVersion(space, question, types.getOrDefault(version, EntryType.ANY), MAX_PAGES));
-        return page.thenCompose(found -> typesOf(space, found)
-                .thenApply(types -> new EntryListingBuilder(types, FieldValueFormat::of, poller::clientName)
-                        .listing(space, found, null)));
+                        .thenApply(types -> types.getOrDefault(version, EntryType.ANY))
+                        .thenCompose(wanted -> list(space, question, type -> type.isSubtypeOf(wanted)));
     }
 
-    /**
-     * Fetches pages until one contains an entry of the given class version. The space itself filters only by class
-     * name.
-     */
-    private CompletableFuture<Answer.Page> ofVersion(
-            SpaceClient space, Question.Browse question, EntryType version, int mostPages) {
+    /** Like {@link #browse}, but leaves out the classes that the grid itself uses. */
+    public CompletableFuture<Listing> browseUsersClasses(Filter filter, long beyond, boolean newestFirst, int count)
+            throws IOException {
+        return list(poller.space(), new Question.Browse(filter, beyond, newestFirst, count), Story::isKeptFor);
+    }
+
+    private CompletableFuture<Listing> list(SpaceClient space, Question.Browse question, Predicate<EntryType> wanted) {
+        return firstPage(space, question, wanted, MAX_PAGES)
+                .thenCompose(found -> typesOf(space, found)
+                        .thenApply(types -> new EntryListingBuilder(types, FieldValueFormat::of, poller::clientName)
+                                .listing(space, found, null)));
+    }
+
+    /** Fetches pages until one contains an entry of a wanted type. The space itself filters only by class name. */
+    private CompletableFuture<Answer.Page> firstPage(
+            SpaceClient space, Question.Browse question, Predicate<EntryType> wanted, int mostPages) {
         return user.look(space, question, Answer.Page.class)
                 .thenCompose(page -> typesOf(space, page).thenCompose(types -> {
                     List<Row> rows = page.rows().stream()
-                            .filter(row -> types.getOrDefault(row.type(), EntryType.ANY)
-                                    .isSubtypeOf(version))
+                            .filter(row -> wanted.test(types.getOrDefault(row.type(), EntryType.ANY)))
                             .toList();
-                    if (rows.isEmpty() && !page.end() && mostPages > 1) {
+                    if (rows.isEmpty() && !page.rows().isEmpty() && !page.end() && mostPages > 1) {
                         var next = new Question.Browse(
                                 question.filter(), page.reached(), question.newestFirst(), question.count());
-                        return ofVersion(space, next, version, mostPages - 1);
+                        return firstPage(space, next, wanted, mostPages - 1);
                     }
                     return CompletableFuture.completedFuture(new Answer.Page(rows, page.reached(), page.end()));
                 }));

@@ -1,6 +1,7 @@
 package org.gridspace.admin.entry;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.gridspace.admin.action.QueueActions;
@@ -63,7 +64,7 @@ public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
         String kind = "kept";
         if (enumClass.isPresent()) {
             kind = "constant";
-        } else if (textType.isPresent() && (old == null || cell.isWhole() && isScalar(old))) {
+        } else if (textType.isPresent() && (old == null || cell.isWhole() && isEnteredBy(shown, old))) {
             kind = textType.get().equals("string") ? "string" : "value";
         }
         return new Input(
@@ -75,9 +76,11 @@ public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
                 enumClass.isPresent() ? encoder.constantNames(field.name(), enumClass.get()) : List.of());
     }
 
-    private static boolean isScalar(byte[] value) {
+    /** Returns whether a value's text enters that very value. Half of a surrogate pair, for example, has no text. */
+    private static boolean isEnteredBy(FieldValueFormat.DisplayValue shown, byte[] value) {
         try {
-            return FieldValueTextConverter.tree(value) instanceof ValueDescription.Simple;
+            return FieldValueTextConverter.tree(value) instanceof ValueDescription.Simple
+                    && Arrays.equals(FieldValueTextConverter.parse(shown.kind(), shown.readable()), value);
         } catch (IllegalArgumentException e) {
             return false;
         }

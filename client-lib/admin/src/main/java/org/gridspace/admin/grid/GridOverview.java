@@ -32,6 +32,12 @@ public record GridOverview(
         return !problems.contains(GridProblems.NO_TRACKER);
     }
 
+    /** Returns whether a space answers, but may not be read by this process. Its {@code awayMillis} is then above 0. */
+    public boolean refuses(Space space) {
+        return problems.stream()
+                .anyMatch(each -> each.deniesAccess() && each.space().equals(space.name()));
+    }
+
     /**
      * A space of the grid.
      *

@@ -191,8 +191,10 @@ final class JobExplainer {
             return Finding.sanitized(
                     JobCauses.FAILED,
                     BAD,
-                    "The job is over, and " + work.ofAll(work.failed()) + " failed.",
-                    took + (work.cancelled() == 0 ? "" : " " + cancelled(work) + "."),
+                    work.cancelled() == 0
+                            ? "The job is over, and " + work.ofAll(work.failed()) + " failed."
+                            : "The job is over: " + cancelled(work) + ", and " + work.ofAll(work.failed()) + " failed.",
+                    took,
                     "Correct the causes of the failures, which the program has also received, and run it again.");
         } else if (work.cancelled() > 0) {
             return Finding.sanitized(

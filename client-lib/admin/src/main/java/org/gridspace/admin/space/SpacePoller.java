@@ -358,7 +358,7 @@ public final class SpacePoller implements AutoCloseable {
         otherAlerts = alerts;
         jobs = denial == null ? jobs : null;
         boolean isLoading = denial == null && awayMillis < FIRST_ANSWER_MILLIS;
-        return last == null
+        return last == null || denial != null
                 ? SpaceOverview.empty(name, alerts, replicas.hosts(), awayMillis, isLoading)
                 : last.overview.outdated(alerts, List.of(), awayMillis);
     }
@@ -366,6 +366,11 @@ public final class SpacePoller implements AutoCloseable {
     /** Returns the empty overview that is shown to a user who may not read the space. */
     public SpaceOverview deniedBy(PolicyDenied denial) {
         return SpaceOverview.empty(name, List.of(SpaceAlerts.denied(name, denial)), List.of(), 1, false);
+    }
+
+    /** Returns the empty overview that is shown to a user while the space does not tell its access rules. */
+    public SpaceOverview withoutRules() {
+        return SpaceOverview.empty(name, List.of(SpaceAlerts.unreachable(name, 0, false)), List.of(), 1, false);
     }
 
     private SpaceOverview poll() throws Exception {

@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.access.AccessRules;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.Answers;
 import org.gridspace.admin.session.ConsolePermissions;
 import org.gridspace.keys.Member;
@@ -62,12 +63,17 @@ public final class SpaceRightsLookup {
         AccessRules rules = known;
         if (rules == null && !fetches) {
             throw new IOException("the access rules of the space are not known");
-        } else if (rules == null || fetches && (last == null || last.awayMillis() == 0)) {
+        } else if (rules == null || fetches && (last == null || answers(last))) {
             rules = fetchRules(rules);
         }
         return isOwn && rules.equals(AccessRules.DEFAULT)
                 ? ConsolePermissions.AS_THIS_PROCESS
                 : new ConsolePermissions(member, rules.of(member, poller.name()), poller.name());
+    }
+
+    /** A space tells its rules even to a member who may not read it. */
+    private static boolean answers(SpaceOverview last) {
+        return last.awayMillis() == 0 || last.alerts().stream().anyMatch(Finding::deniesAccess);
     }
 
     private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {

@@ -191,7 +191,7 @@ public final class BlockedRequestMonitor {
     /** Returns whether all requests that have waited for some time have been analyzed. */
     public boolean isComplete() {
         return lines.stream()
-                .noneMatch(line -> line.level().isEmpty()
+                .noneMatch(line -> line.says().isEmpty()
                         && (line.sinceMillis() < 0 || line.sinceMillis() >= BlockedRequestSummary.NEW_MILLIS));
     }
 

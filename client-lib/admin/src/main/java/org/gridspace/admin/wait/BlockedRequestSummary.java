@@ -11,8 +11,8 @@ import org.gridspace.admin.finding.Finding;
  * @param wanted the operation and its template
  * @param sinceMillis how long the first request has waited, or -1 if unknown
  * @param leftMillis the time until it times out, or -1 for never
- * @param level the severity: {@code bad}, {@code warn} or {@code ok}; empty if it has not been analyzed yet
- * @param says a sentence that explains the wait
+ * @param level the severity: {@code bad}, {@code warn} or {@code ok}; empty if it is uncertain
+ * @param says a sentence that explains the wait; empty if it has not been analyzed yet
  * @param internal whether the grid itself waits, for example for tasks and results
  */
 public record BlockedRequestSummary(

@@ -59,7 +59,7 @@ final class NoMatchAnalyzer {
                         .stream())
                 .findFirst()
                 .map(claim -> new WaitCause(
-                        found.matching().all() ? Finding.BAD : Finding.OK,
+                        found.matching().all() ? Finding.BAD : Finding.UNCERTAIN,
                         List.of(new TemplateMatchClaim.None(found.matching(), naming.name()), claim),
                         List.of()));
     }
@@ -107,7 +107,7 @@ final class NoMatchAnalyzer {
                 ? new TemplateMatchClaim.EveryOfOtherKind(naming.name(), demand, example)
                 : new TemplateMatchClaim.NoneOfKind(found.all(), naming.name(), demand, example);
         return Optional.of(new WaitCause(
-                found.all().all() ? Finding.BAD : Finding.OK,
+                found.all().all() ? Finding.BAD : Finding.UNCERTAIN,
                 claim,
                 new DiagnosisClaim.Advice("Values of different types never match.")));
     }
@@ -121,7 +121,7 @@ final class NoMatchAnalyzer {
                         .filter(Answer.ValueCount::resembles)
                         .findFirst()
                         .map(value -> new WaitCause(
-                                found.having().all() ? Finding.BAD : Finding.OK,
+                                found.having().all() ? Finding.BAD : Finding.UNCERTAIN,
                                 List.of(
                                         new TemplateMatchClaim.NoneHas(found.having(), naming.name(), demands.get(i)),
                                         new TemplateMatchClaim.Resembling(
@@ -134,9 +134,10 @@ final class NoMatchAnalyzer {
     }
 
     private WaitCause noSimilarValue() {
+        String level = found.isWhole() ? Finding.OK : Finding.UNCERTAIN; // an unchecked entry may reveal a typo
         if (demands.size() == 1) {
             return new WaitCause(
-                    Finding.OK,
+                    level,
                     List.of(new TemplateMatchClaim.NoneHas(found.having(), naming.name(), demands.get(0))),
                     others(0, false));
         }
@@ -148,10 +149,10 @@ final class NoMatchAnalyzer {
                 .orElse(-1);
         if (most >= 0 && found.missedAlone(most) > 1) {
             claims.add(new TemplateMatchClaim.AllBut(found.counted(), demands.get(most), found.missedAlone(most)));
-            return new WaitCause(Finding.OK, claims, others(most, true));
+            return new WaitCause(level, claims, others(most, true));
         }
         closest().ifPresent(claims::add);
-        return new WaitCause(Finding.OK, claims, List.of());
+        return new WaitCause(level, claims, List.of());
     }
 
     private List<DiagnosisClaim> others(int i, boolean otherwise) {

@@ -10,7 +10,7 @@ import org.gridspace.insight.Answer;
  * all show this diagnosis. Immutable.
  *
  * @param level {@code bad} if the request cannot be served in the current state, {@code warn} if another client holds
- *     the entry, or {@code ok} for a normal wait
+ *     the entry, {@code ok} for a normal wait, or empty if the entries that were checked prove neither
  * @param says the cause, in one or two sentences
  * @param more the consequences and possible remedies; may be empty
  * @param wanted the operation and its template

@@ -332,7 +332,8 @@ class JobExplainerTest {
     @Test
     void endedMapping_isJudgedByItsElementsAndNotByItsBatches() {
         assertThat(verdictOfMapping(0, 1, 4_000).level()).isEqualTo(Finding.BAD);
-        assertThat(verdictOfMapping(0, 1, 4_000).title()).contains("1 of 6,000 elements failed");
+        assertThat(verdictOfMapping(0, 1, 4_000).title())
+                .contains("1 of 6,000 elements failed", "4,000 of 6,000 elements were cancelled");
         assertThat(verdictOfMapping(2, 0, 0).cause()).isEqualTo(JobCauses.FINISHED);
     }
 }

@@ -52,6 +52,7 @@ class WaitExplainerTest {
         private Answer.Finding finding = new Answer.Finding(0, 0, List.of());
         private List<Answer.TypeFigures> classes = List.of();
         private long there = 100;
+        private boolean isWhole = true;
 
         Explained(int type, FieldPreview state) {
             this.type = type;
@@ -84,8 +85,8 @@ class WaitExplainerTest {
             var wait = new Answer.Wait(
                     0, 0, true, false, 1, 0, 0, Long.MAX_VALUE, List.of(new Answer.Wanted(type, List.of(demand))));
             var proof = new Answer.Proof(
-                    true,
-                    true,
+                    isWhole,
+                    isWhole,
                     0,
                     List.of(new Answer.Occurrence(there - finding.missedAlone(), 0, kinds(finding))),
                     List.of(),
@@ -104,6 +105,17 @@ class WaitExplainerTest {
                 .verdict("");
         assertThat(verdict.level()).isEqualTo(Finding.BAD);
         assertThat(verdict.says()).isEqualTo("No Order has the state “shiped”. 90,211 have “shipped”.");
+    }
+
+    @Test
+    void sample_withOrWithoutATypo_doesNotCallTheWaitNormal() {
+        for (boolean resembles : List.of(true, false)) {
+            Explained sample = take(ORDER, cell("string", "a-4711"))
+                    .finding(100, 0, value(cell("string", "A-4711"), 1, resembles));
+            sample.isWhole = false;
+
+            assertThat(sample.verdict("").level()).isEqualTo(Finding.UNCERTAIN);
+        }
     }
 
     @Test

@@ -17,9 +17,11 @@ import java.net.URI;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLSession;
+import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +41,12 @@ final class ConsoleAuthenticator {
     private final URI uri;
     private final Set<String> hosts;
     private final String cookieName;
-    private final @Nullable MemberTokens members;
+    private final @Nullable MemberCredentials keys;
+    private final Clock clock;
     private final boolean isPrivate;
-    private final BrowserLogin own;
     private final String key = LoginTokenStore.newToken();
-    private final String cookie = LoginTokenStore.newToken();
-
-    private record MemberTokens(MemberCredentials keys, LoginTokenStore links, LoginTokenStore logins) {}
+    private final LoginTokenStore links = new LoginTokenStore();
+    private final LoginTokenStore logins = new LoginTokenStore();
 
     /**
      * Creates an authenticator.
@@ -62,13 +63,8 @@ final class ConsoleAuthenticator {
         this.uri = uri;
         this.hosts = Set.copyOf(hosts);
         this.cookieName = "gridspace-" + port;
-        this.members = keys == null
-                ? null
-                : new MemberTokens(
-                        keys,
-                        new LoginTokenStore(keys, clock, LINK_LIFETIME),
-                        new LoginTokenStore(keys, clock, LOGIN_LIFETIME));
-        this.own = new BrowserLogin(keys == null ? null : keys.member(), false, () -> false);
+        this.keys = keys;
+        this.clock = clock;
     }
 
     /** Returns the login URL for the user who started the console. */
@@ -121,7 +117,7 @@ final class ConsoleAuthenticator {
             throw forbidden("This console belongs to another user of this machine. Open the full address that it"
                     + " printed, including the part after the #.");
         }
-        return members == null && !isPrivate ? login(request) : requireLogin(request);
+        return keys == null && !isPrivate ? login(request) : requireLogin(request);
     }
 
     /** Returns the login of a request for metrics, if any. Only a private console requires one from a scraper. */
@@ -136,13 +132,14 @@ final class ConsoleAuthenticator {
         if (login == null && isPrivate) {
             throw forbidden("This console is private. Open the full address that the program printed, including the"
                     + " part after the #.");
+        } else if (login == null && keys == null) {
+            throw forbidden("The console is read-only. To make changes, open the full address that"
+                    + " the console printed, including the part after the #.");
         } else if (login == null) {
-            throw forbidden(
-                    members == null
-                            ? "The console is read-only. To make changes, open the full address that"
-                                    + " the console printed, including the part after the #."
-                            : "This grid requires a login. Open the full link that `gridspace console"
-                                    + " --link` prints, including the part after the #.");
+            String ended = "Your login has expired or was revoked, or the console has restarted. ";
+            throw forbidden((tokenOf(request).isEmpty() ? "" : ended)
+                    + "This grid requires a login. Open the full link that `gridspace console"
+                    + " --link` prints, including the part after the #.");
         }
         return login;
     }
@@ -150,12 +147,25 @@ final class ConsoleAuthenticator {
     /** Returns the login that the request's cookie identifies, or null if there is none. */
     @Nullable
     BrowserLogin login(HttpMessage request) {
-        for (Cookie each : ServerCookieDecoder.STRICT.decode(request.headers().get(HttpHeaderNames.COOKIE, ""))) {
-            if (each.name().equals(cookieName)) {
-                return isSame(each.value(), cookie) ? own : members == null ? null : members.logins.find(each.value());
-            }
+        return logins.find(tokenOf(request));
+    }
+
+    private String tokenOf(HttpMessage request) {
+        return ServerCookieDecoder.STRICT.decode(request.headers().get(HttpHeaderNames.COOKIE, "")).stream()
+                .filter(each -> each.name().equals(cookieName))
+                .map(Cookie::value)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns why a request may not read, or an empty string if it may. */
+    String refusalToRead(HttpRequest request, boolean isOfStranger) {
+        try {
+            authorizeRead(request, isOfStranger);
+            return "";
+        } catch (HttpStatusException e) {
+            return String.valueOf(e.getMessage());
         }
-        return null;
     }
 
     /**
@@ -163,12 +173,12 @@ final class ConsoleAuthenticator {
      * is not encrypted.
      */
     String link(@Nullable SSLSession session) {
-        if (members == null || session == null) {
+        if (keys == null || session == null) {
             throw forbidden("Login links are issued only to members that present a"
                     + " certificate. Run `gridspace console --link`.");
         }
         try {
-            return linkWith(members.links.issue(members.keys.admit(session)));
+            return linkWith(links.issue(guest(keys, keys.admit(session), LINK_LIFETIME)));
         } catch (NotAdmitted e) {
             throw forbidden(String.valueOf(e.getMessage()));
         }
@@ -176,7 +186,21 @@ final class ConsoleAuthenticator {
 
     /** Exchanges the console's key or the token of a link for a login cookie. */
     String unlock(String with) {
-        var made = new DefaultCookie(cookieName, isSame(with, key) ? cookie : logIn(with));
+        BrowserLogin login = isSame(with, key)
+                ? new BrowserLogin(keys == null ? null : keys.member(), false, () -> false)
+                : linkedBy(with);
+        return cookie(logins.issue(login));
+    }
+
+    /** Ends the login of a request, if it has one, and returns a cookie that removes the browser's. */
+    String logOut(HttpRequest request) {
+        logins.consume(tokenOf(request));
+        return cookie("");
+    }
+
+    private String cookie(String token) {
+        var made = new DefaultCookie(cookieName, token);
+        made.setMaxAge(token.isEmpty() ? 0 : Cookie.UNDEFINED_MAX_AGE);
         made.setHttpOnly(true);
         made.setSecure(isEncrypted());
         made.setPath("/");
@@ -184,17 +208,22 @@ final class ConsoleAuthenticator {
         return ServerCookieEncoder.STRICT.encode(made);
     }
 
-    private String logIn(String token) {
-        if (members == null) {
+    private BrowserLogin linkedBy(String token) {
+        if (keys == null) {
             throw forbidden("The access key in the URL belongs to another console or to an earlier run of this console."
                     + " Open the URL that this console printed when it started.");
         }
-        BrowserLogin linked = members.links.consume(token);
+        BrowserLogin linked = links.consume(token);
         if (linked == null) {
             throw forbidden("The link has already been used, has expired, or is from an earlier run of the"
                     + " console. Run `gridspace console --link` to get a new one.");
         }
-        return members.logins.issue(Objects.requireNonNull(linked.member()));
+        return guest(keys, Objects.requireNonNull(linked.member()), LOGIN_LIFETIME);
+    }
+
+    private BrowserLogin guest(MemberCredentials credentials, Member member, Duration lifetime) {
+        Instant end = clock.instant().plus(lifetime);
+        return new BrowserLogin(member, true, () -> clock.instant().isAfter(end) || credentials.isRevoked(member));
     }
 
     private static HttpStatusException forbidden(String why) {

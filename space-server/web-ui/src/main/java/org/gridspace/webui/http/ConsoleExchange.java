@@ -89,9 +89,9 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
         return Boolean.TRUE.equals(context.channel().attr(HttpListener.STRANGER).get());
     }
 
-    /** Responds to a successful login and sets the cookie. */
-    void unlock(String cookie) {
-        json(HttpResponseStatus.OK, Map.of("unlocked", true), cookie);
+    /** Responds to a login or a logout, and sets the cookie. */
+    void respondWithCookie(boolean isUnlocked, String cookie) {
+        json(HttpResponseStatus.OK, Map.of("unlocked", isUnlocked), cookie);
     }
 
     /** Responds with the HTTP error that corresponds to an exception. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.gridspace.common.SourceCommit;
+import org.gridspace.keys.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,14 +106,16 @@ final class ConsoleHandler extends HttpRequestHandler {
 
     private void handleApi(ConsoleExchange exchange, FullHttpRequest request, String path) {
         if (path.equals("/api/me")) {
-            boolean isUnlocked = authenticator.login(request) != null;
-            exchange.respond(Map.of("unlocked", isUnlocked, "commit", isUnlocked ? SourceCommit.describe() : ""));
+            exchange.respond(describeLogin(exchange, request));
         } else if (path.equals("/api/openapi.json")) {
             exchange.respond(page("/openapi.json"));
         } else if (request.method().equals(HttpMethod.POST)) {
             JsonNode body = ConsoleApi.parse(ByteBufUtil.getBytes(request.content()));
             if (path.equals("/api/unlock")) {
-                exchange.unlock(authenticator.unlock(body.path("key").asText()));
+                exchange.respondWithCookie(
+                        true, authenticator.unlock(body.path("key").asText()));
+            } else if (path.equals("/api/logout")) {
+                exchange.respondWithCookie(false, authenticator.logOut(request));
             } else if (path.equals(ConsoleLoginLink.ROUTE)) {
                 exchange.respond(Map.of("link", authenticator.link(exchange.tls())));
             } else {
@@ -123,6 +126,20 @@ final class ConsoleHandler extends HttpRequestHandler {
         } else {
             throw new HttpStatusException(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and POST are allowed.");
         }
+    }
+
+    private Map<String, Object> describeLogin(ConsoleExchange exchange, FullHttpRequest request) {
+        BrowserLogin who = authenticator.login(request);
+        Member member = who == null ? null : who.member();
+        return Map.of(
+                "unlocked",
+                who != null,
+                "member",
+                member == null ? "" : member.name(),
+                "refusal",
+                authenticator.refusalToRead(request, exchange.isOfStranger()),
+                "commit",
+                who == null ? "" : SourceCommit.describe());
     }
 
     /** @param query called on a worker thread, where a malformed query becomes an error response */

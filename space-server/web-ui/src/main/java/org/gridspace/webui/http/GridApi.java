@@ -184,11 +184,19 @@ final class GridApi {
         for (GridOverview.Space space : view.spaces()) {
             try {
                 if (space.entries() != GridOverview.Space.NOT_POLLED) {
-                    permissionsToRead(who, space).ifPresent(permissions -> readable.put(space.name(), permissions));
+                    permissionsToRead(who, view, space)
+                            .ifPresent(permissions -> readable.put(space.name(), permissions));
                 }
             } catch (IOException e) {
                 if (space.loading()) { // every member can look its name up
                     loading.add(space.name());
+                } else if (view.refuses(space)) {
+                    unknown.add(Finding.of(
+                            Finding.DENIED,
+                            Finding.WARN,
+                            "The console's own member may not read the space " + space.name() + ".",
+                            "Its queues and jobs are not shown.",
+                            "Grant that member the right read."));
                 } else {
                     unknown.add(Finding.of(
                             Finding.WARN,
@@ -215,11 +223,12 @@ final class GridApi {
                 view.workers());
     }
 
-    private Optional<ConsolePermissions> permissionsToRead(BrowserLogin guest, GridOverview.Space space)
-            throws IOException {
+    private Optional<ConsolePermissions> permissionsToRead(
+            BrowserLogin guest, GridOverview view, GridOverview.Space space) throws IOException {
         var rights = monitor.poller(space.name()).rights();
         try {
-            ConsolePermissions permissions = guest.in(space.awayMillis() > 0 ? rights.lastKnown() : rights);
+            ConsolePermissions permissions =
+                    guest.in(space.awayMillis() > 0 && !view.refuses(space) ? rights.lastKnown() : rights);
             permissions.require(Right.READ);
             return Optional.of(permissions);
         } catch (PolicyDenied e) {

@@ -106,8 +106,9 @@ final class LiveViewPublisher implements AutoCloseable {
             } catch (PolicyDenied e) {
                 return ConsoleApi.JSON.writeValueAsString(poller.deniedBy(e));
             } catch (IOException e) {
-                return ConsoleApi.JSON.writeValueAsString(poller.deniedBy(
-                        new PolicyDenied("The space did not respond to the request for its access rules", e)));
+                PolicyDenied ofConsole = poller.denial();
+                return ConsoleApi.JSON.writeValueAsString(
+                        ofConsole == null ? poller.withoutRules() : poller.deniedBy(ofConsole));
             }
         }
     }

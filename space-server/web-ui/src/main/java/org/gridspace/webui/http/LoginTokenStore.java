@@ -3,39 +3,25 @@ package org.gridspace.webui.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.SecureRandom;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gridspace.keys.JoinToken;
-import org.gridspace.keys.Member;
-import org.gridspace.keys.MemberCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues random tokens that each identify a member for a limited time. If a member has more than {@link #MAX_TOKENS_PER_MEMBER} tokens,
- * the oldest is discarded. Thread-safe.
+ * Issues random tokens that each identify a login until it ends. If a member has more than {@link #MAX_TOKENS_PER_MEMBER} tokens,
+ * the least recently used one is discarded. Thread-safe.
  */
 final class LoginTokenStore {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int BYTES = 16;
     private static final int MAX_TOKENS_PER_MEMBER = 64;
 
-    private final MemberCredentials keys;
-    private final Clock clock;
-    private final Duration lifetime;
-
-    /** Logins by token hash, oldest first. Hashing prevents timing attacks on the lookup. */
-    private final Map<String, BrowserLogin> issued = new LinkedHashMap<>();
-
-    LoginTokenStore(MemberCredentials keys, Clock clock, Duration lifetime) {
-        this.keys = keys;
-        this.clock = clock;
-        this.lifetime = lifetime;
-    }
+    /** Logins by token hash, least recently used first. Hashing prevents timing attacks on the lookup. */
+    private final Map<String, BrowserLogin> issued = new LinkedHashMap<>(16, 0.75f, true);
 
     static String newToken() {
         var bytes = new byte[BYTES];
@@ -43,20 +29,23 @@ final class LoginTokenStore {
         return HexFormat.of().formatHex(bytes);
     }
 
-    synchronized String issue(Member member) {
+    /** Returns the token of a login like the given one, which also ends when that token is discarded. */
+    synchronized String issue(BrowserLogin login) {
         issued.values().removeIf(BrowserLogin::isExpired);
-        List<BrowserLogin> logins = issued.values().stream()
-                .filter(login -> member.equals(login.member()))
+        List<BrowserLogin> others = issued.values().stream()
+                .filter(each -> Objects.equals(login.member(), each.member()))
                 .toList();
-        if (logins.size() >= MAX_TOKENS_PER_MEMBER) {
-            issued.values().remove(logins.get(0));
+        if (others.size() >= MAX_TOKENS_PER_MEMBER) {
+            issued.values().remove(others.getFirst());
         }
-        Instant end = clock.instant().plus(lifetime);
         String token = newToken();
-        issued.put(
-                hash(token),
-                new BrowserLogin(member, true, () -> clock.instant().isAfter(end) || keys.isRevoked(member)));
+        String hash = hash(token);
+        issued.put(hash, new BrowserLogin(login.member(), login.isGuest(), () -> !holds(hash) || login.isExpired()));
         return token;
+    }
+
+    private synchronized boolean holds(String hash) {
+        return issued.containsKey(hash);
     }
 
     /** Returns the login for a token, or null if the token is unknown or has expired. */

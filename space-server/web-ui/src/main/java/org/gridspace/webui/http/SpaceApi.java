@@ -15,6 +15,7 @@ import org.gridspace.admin.entry.EntryForm;
 import org.gridspace.admin.entry.SpaceEditor;
 import org.gridspace.admin.entry.StoryFormatter;
 import org.gridspace.admin.field.FullFieldValue;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.ClaimLimit;
 import org.gridspace.admin.queue.QueuePast;
 import org.gridspace.admin.session.ConsolePermissions;
@@ -51,7 +52,11 @@ final class SpaceApi {
         SpacePoller poller = poller(request);
         SpaceOverview last = poller.overview();
         if (last != null && last.awayMillis() > 0) {
-            throw HttpStatusException.spaceUnavailable();
+            throw last.alerts().stream()
+                    .filter(Finding::deniesAccess)
+                    .map(denial -> new HttpStatusException(HttpResponseStatus.FORBIDDEN, denial.evidence()))
+                    .findFirst()
+                    .orElseGet(HttpStatusException::spaceUnavailable);
         }
         return poller;
     }
@@ -177,15 +182,14 @@ final class SpaceApi {
         SpacePoller poller = reachable(request);
         JsonNode body = request.body();
         EntryBrowser browser = browser(request);
+        long beyond = body.path("beyond").asLong(0);
+        boolean newestFirst = body.path("newestFirst").asBoolean(false);
+        int count = Math.clamp(body.path("count").asInt(100), 1, Question.MOST_LINES);
         return filter(poller, body)
-                .thenCompose(wanted -> SpacePoller.startQuery(() -> browser.browse(
-                        wanted,
-                        body.path("type").asInt(0),
-                        body.path("beyond").asLong(0),
-                        body.path("newestFirst").asBoolean(false),
-                        Math.max(
-                                1,
-                                Math.min(Question.MOST_LINES, body.path("count").asInt(100))))));
+                .thenCompose(wanted ->
+                        SpacePoller.startQuery(() -> body.path("internal").asBoolean(true)
+                                ? browser.browse(wanted, body.path("type").asInt(0), beyond, newestFirst, count)
+                                : browser.browseUsersClasses(wanted, beyond, newestFirst, count)));
     }
 
     Object findStories(ApiRequest request) throws IOException {

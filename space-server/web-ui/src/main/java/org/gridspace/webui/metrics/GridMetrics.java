@@ -38,7 +38,7 @@ public final class GridMetrics {
                 continue;
             }
             String name = space.name();
-            scrape.set(Metric.SPACE_UP, space.awayMillis() == 0 ? 1 : 0, name);
+            scrape.set(Metric.SPACE_UP, space.awayMillis() == 0 || view.refuses(space) ? 1 : 0, name);
             if (space.awayMillis() == 0) {
                 monitor.poller(name).reading().ifPresent(reading -> SpaceMetrics.report(scrape, name, reading));
                 scrape.set(Metric.SPACE_MISSING_REPLICAS, monitor.poller(name).missingReplicas(), name);

@@ -24,6 +24,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.access.Right;
+import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.grid.GridMonitor;
 import org.gridspace.admin.job.JobAdvisor;
 import org.gridspace.admin.timeline.JobTimelines;
@@ -169,6 +170,16 @@ class ConsoleApiTest {
     }
 
     @Test
+    void finding_hasTheMembersOfItsSchema() throws Exception {
+        JsonNode schema = ConsoleApi.JSON
+                .readTree(new File("web/public/openapi.json"))
+                .at("/components/schemas/Finding/properties");
+        JsonNode finding = ConsoleApi.JSON.valueToTree(Finding.of(Finding.OK, "", ""));
+
+        assertThat(finding.properties()).map(Map.Entry::getKey).containsExactlyInAnyOrderElementsOf(schema::fieldNames);
+    }
+
+    @Test
     void routes_areThoseOfTheOpenApiDescription() throws Exception {
         var described = new ArrayList<String>();
         JsonNode paths =
@@ -178,8 +189,13 @@ class ConsoleApiTest {
                     .fieldNames()
                     .forEachRemaining(method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey()));
         }
-        described.removeAll(
-                List.of("GET /metrics", "GET /api/live", "GET /api/me", "POST /api/unlock", "POST /api/link"));
+        described.removeAll(List.of(
+                "GET /metrics",
+                "GET /api/live",
+                "GET /api/me",
+                "POST /api/unlock",
+                "POST /api/logout",
+                "POST /api/link"));
 
         assertThat(api.routes()).map(ConsoleApiTest::nameOf).containsExactlyInAnyOrderElementsOf(described);
     }

@@ -291,6 +291,38 @@ class ConsoleServerTest {
         assertThat(json(get("/api/me")).get("commit").asText()).isEmpty();
     }
 
+    private static String logIn() throws IOException {
+        String answer = post(
+                "/api/unlock",
+                "{\"key\": \"" + console.unlockedUri().getFragment().substring(2) + "\"}");
+        return "Cookie: " + answer.replaceFirst("(?is).*set-cookie: ([^;]*);.*", "$1");
+    }
+
+    private static boolean isUnlocked(String cookie) throws IOException {
+        return json(get("/api/me", cookie)).get("unlocked").asBoolean();
+    }
+
+    @Test
+    void logout_endsThatLoginOnly_evenIfItsCookieWasCopied() throws Exception {
+        String leaving = logIn();
+        String staying = logIn();
+
+        assertThat(post("/api/logout", "{}", leaving)).contains("Max-Age=0");
+
+        assertThat(isUnlocked(leaving)).isFalse();
+        assertThat(post("/api/spaces/a%2Fb/entries/99/take", "{}", leaving)).startsWith("HTTP/1.1 403");
+        assertThat(isUnlocked(staying)).isTrue();
+    }
+
+    @Test
+    void login_thatIsInUse_outlastsTheManyLoginsOfAScript() throws Exception {
+        String browser = logIn();
+        for (int i = 0; i < 70; i++) {
+            logIn();
+            assertThat(isUnlocked(browser)).isTrue();
+        }
+    }
+
     @Test
     void manyTabs_allHaveFrames() throws Exception {
         HttpClient browser = HttpClient.newHttpClient();

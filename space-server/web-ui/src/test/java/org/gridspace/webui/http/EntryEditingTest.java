@@ -347,6 +347,25 @@ class EntryEditingTest {
     }
 
     @Test
+    void form_ofAValueThatItsTextWouldAlter_keepsIt() throws Exception {
+        record Texts(String half, char letter, String lines) {}
+        JsonNode line = write(new Texts("a\ud800", '\udc00', "a\r\nb\0"));
+
+        assertThat(post("/forms/" + line.get("entry"), null).findValuesAsText("kind"))
+                .containsExactly("kept", "kept", "string");
+    }
+
+    @Test
+    void entries_withoutInternalOnes_areThoseOfTheUser() throws Exception {
+        write(ControlEntry.cancelJob(UUID.randomUUID()));
+        write(new Order(1, State.OPEN));
+
+        JsonNode listing = post("/entries", Map.of("internal", false, "count", 1));
+
+        assertThat(listing.findValuesAsText("className")).containsExactly(Order.class.getName());
+    }
+
+    @Test
     void replace_withNewValues_keepsTheirTypes() throws Exception {
         change(
                 write(MIXED),

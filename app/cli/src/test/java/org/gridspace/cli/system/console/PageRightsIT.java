@@ -54,7 +54,10 @@ class PageRightsIT {
             browser.open(link.toString());
             browser.await("main button", "Run now…");
 
+            assertRefused("write", "everything", "ada");
+            assertRefused("everything", "write", "desk");
             assertThat(offered("read", "everything")).isEmpty();
+            assertThat(browser.await(".foot", "Read-only in docs").getText()).contains("Logged in as ada");
             assertThat(offered("read write", "everything")).containsExactly("Renew…", "Copy and write…");
             assertThat(offered("everything", "read write")).containsExactly("Renew…", "Copy and write…");
             assertThat(offered("read take", "everything"))
@@ -72,11 +75,27 @@ class PageRightsIT {
         }
     }
 
-    /** Returns the changes on the first page, the queue's page and the entry's panel, which stays open. */
-    private List<String> offered(String guest, String ofConsole) throws Exception {
+    private void grant(String guest, String ofConsole) throws Exception {
         admin.queries()
                 .access("role admin everything *\nada " + guest + " *\ndesk " + ofConsole + " *\n")
                 .get();
+    }
+
+    /** Checks that the space's page names the member who may not read, and shows neither an outage nor figures. */
+    private void assertRefused(String guest, String ofConsole, String member) throws Exception {
+        grant(guest, ofConsole);
+        browser.open(console + "/#/docs");
+        assertThat(browser.await("main", member + " (user) lacks the right").getText())
+                .contains("You may not read the space docs");
+        assertThat(browser.await("body", "").getText()).doesNotContain("not responding", "Order");
+        assertThat(browser.driver()
+                        .executeScript("return fetch('/api/spaces/docs/entries/1').then(answer => answer.status)"))
+                .isEqualTo(403L);
+    }
+
+    /** Returns the changes on the first page, the queue's page and the entry's panel, which stays open. */
+    private List<String> offered(String guest, String ofConsole) throws Exception {
+        grant(guest, ofConsole);
         browser.open(console.toString());
         browser.await(".schedule", "yearly");
         browser.until(
