@@ -143,7 +143,7 @@ class HistoryCommandTest {
         for (String reason : List.of("one", "two", "no such street")) {
             space.claim(order("A-2"), THRICE, LONG).orElseThrow().retryIn(Duration.ZERO, reason);
         }
-        continueAs(StoryFormatter.CONSOLE);
+        continueAs(StoryFormatter.consoleOf("ada"));
         long dead = new ObjectMapper()
                 .readTree(history(ORDER, "id=A-2", "--json").out())
                 .at("/entries/0/number")
@@ -159,10 +159,10 @@ class HistoryCommandTest {
                 .containsSequence(
                         "claimed by shipping; failed 3 times, last with \"no such street\"",
                         "dead",
-                        "replaced by Order N in the console",
+                        "replaced by Order N, edited by ada in the console",
                         "",
                         "Order N id=\"A-2\" street=\"Oak\"",
-                        "written in the console, replacing Order N");
+                        "written by ada in the console, replacing Order N");
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.gridspace.admin.session.Answers;
 import org.gridspace.admin.session.ConsolePermissions;
 import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.entry.EntryType;
@@ -36,13 +37,14 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Performs the changes that a console user can make to a space: writing, editing, taking and renewing entries, and
  * ending requests, transactions and jobs. If a change is not made, the exception explains why. Thread-safe; methods block.
  */
-public final class SpaceEditor {
+public final class SpaceEditor implements AutoCloseable {
     /** The time that a master is given to cancel its job itself. */
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -57,6 +59,7 @@ public final class SpaceEditor {
     private final ConsolePermissions permission;
 
     private final String spaceId;
+    private final @Nullable SpaceClient session;
 
     /** Creates an editor with the rights of this process. */
     public SpaceEditor(SpacePoller poller) {
@@ -65,10 +68,12 @@ public final class SpaceEditor {
 
     /** Creates an editor for a user who may have fewer rights than this process. */
     public SpaceEditor(SpacePoller poller, ConsolePermissions permission) {
-        this(poller, permission, "");
+        this(poller, permission, "", null);
     }
 
-    private SpaceEditor(SpacePoller poller, ConsolePermissions permission, String spaceId) {
+    private SpaceEditor(
+            SpacePoller poller, ConsolePermissions permission, String spaceId, @Nullable SpaceClient session) {
+        this.session = session;
         this.permission = permission;
         this.poller = poller;
         this.spaceId = spaceId;
@@ -81,11 +86,35 @@ public final class SpaceEditor {
      * @param id the ID of the space that the user has seen, or an empty string for any
      */
     public SpaceEditor onlyIn(String id) {
-        return new SpaceEditor(poller, permission, id);
+        return new SpaceEditor(poller, permission, id, session);
+    }
+
+    /**
+     * Returns an editor with a session of its own, because the history knows only the names of sessions. It must be closed.
+     *
+     * @param member the name of the member who uses the console, or an empty string in a grid without credentials
+     */
+    public SpaceEditor inSessionOf(String member) throws IOException {
+        SpaceClient shared = space();
+        SpaceAddress known = shared.address();
+        HostPort leader = HostPort.parse(shared.queries().place(), known.port());
+        SpaceClient own = SpaceClient.connect(
+                new SpaceAddress(leader.host(), leader.port(), known.spaceId(), known.name(), known.replicas()),
+                shared.identity());
+        own.queries().introduceAs(StoryFormatter.consoleOf(member));
+        return new SpaceEditor(poller, permission, spaceId, own);
+    }
+
+    /** Closes the editor's own session, if it has one. */
+    @Override
+    public void close() {
+        if (session != null) {
+            session.close();
+        }
     }
 
     private SpaceClient space() throws IOException {
-        SpaceClient space = poller.space();
+        SpaceClient space = session == null ? poller.space() : session;
         if (!spaceId.isEmpty() && !spaceId.equals(space.address().spaceId().toString())) {
             throw new IllegalArgumentException("The space has been replaced, so nothing was changed. Reload the page.");
         }

@@ -12,8 +12,8 @@ import org.gridspace.insight.Story.Kind;
 
 /** Puts the events of one entry into words, for the console and the command line. The words are not sanitized. */
 public final class StoryFormatter {
-    /** The program name under which a console changes a space. */
-    public static final String CONSOLE = "gridspace-console";
+    private static final String CONSOLE = "gridspace-console";
+    private static final String CONSOLE_OF = CONSOLE + ":";
 
     private final EntryHistory history;
     private final Story story;
@@ -39,6 +39,11 @@ public final class StoryFormatter {
     StoryFormatter(EntryHistory history, Story story) {
         this.history = history;
         this.story = story;
+    }
+
+    /** Returns the program name under which a console changes a space for a member, whose name may be empty. */
+    public static String consoleOf(String member) {
+        return member.isEmpty() ? CONSOLE : CONSOLE_OF + member;
     }
 
     List<Line> lines() {
@@ -120,7 +125,9 @@ public final class StoryFormatter {
 
     private String committed(Event event) {
         if (replaces(event)) {
-            return "replaced by " + links(event) + (isConsole(event) ? "" : ", committed") + by(event);
+            boolean isNameless = ClientName.Parsed.parse(event.name()).program().equals(CONSOLE);
+            return "replaced by " + links(event) + (isNameless ? "" : isConsole(event) ? ", edited" : ", committed")
+                    + by(event);
         } else if (event.linkCount() > 0) {
             return "committed" + by(event) + ", which wrote " + links(event);
         }
@@ -154,7 +161,8 @@ public final class StoryFormatter {
     }
 
     private static boolean isConsole(Event event) {
-        return ClientName.Parsed.parse(event.name()).program().equals(CONSOLE);
+        String program = ClientName.Parsed.parse(event.name()).program();
+        return program.equals(CONSOLE) || program.startsWith(CONSOLE_OF);
     }
 
     private static String by(Event event) {
@@ -163,6 +171,8 @@ public final class StoryFormatter {
             return "";
         } else if (event.client() == Story.TASK) {
             return " by a task";
+        } else if (name.program().startsWith(CONSOLE_OF)) {
+            return " by " + name.program().substring(CONSOLE_OF.length()) + " in the console";
         } else if (isConsole(event)) {
             return " in the console";
         } else if (name.program().isEmpty()) {

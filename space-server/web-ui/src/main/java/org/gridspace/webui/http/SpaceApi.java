@@ -13,7 +13,6 @@ import org.gridspace.access.Right;
 import org.gridspace.admin.entry.EntryBrowser;
 import org.gridspace.admin.entry.EntryForm;
 import org.gridspace.admin.entry.SpaceEditor;
-import org.gridspace.admin.entry.StoryFormatter;
 import org.gridspace.admin.field.FullFieldValue;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.ClaimLimit;
@@ -27,6 +26,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
@@ -222,22 +222,25 @@ final class SpaceApi {
     }
 
     Object write(ApiRequest request) throws IOException {
-        SpaceEditor editor = editor(request);
-        JsonNode body = request.body();
-        String className = body.path("class").asText();
-        return written(() -> editor.write(className, body.path("type").asInt(0), values(body), leaseMillis(body)));
+        try (SpaceEditor editor = editor(request)) {
+            JsonNode body = request.body();
+            String className = body.path("class").asText();
+            return written(() -> editor.write(className, body.path("type").asInt(0), values(body), leaseMillis(body)));
+        }
     }
 
     Object replace(ApiRequest request) throws IOException {
-        SpaceEditor editor = editor(request);
-        return written(() -> editor.replace(request.number("number"), values(request.body())));
+        try (SpaceEditor editor = editor(request)) {
+            return written(() -> editor.replace(request.number("number"), values(request.body())));
+        }
     }
 
     Object copy(ApiRequest request) throws IOException {
-        SpaceEditor editor = editor(request);
-        JsonNode body = request.body();
-        Long leaseMillis = body.hasNonNull("leaseMillis") ? leaseMillis(body) : null;
-        return written(() -> editor.copy(request.number("number"), values(body), leaseMillis));
+        try (SpaceEditor editor = editor(request)) {
+            JsonNode body = request.body();
+            Long leaseMillis = body.hasNonNull("leaseMillis") ? leaseMillis(body) : null;
+            return written(() -> editor.copy(request.number("number"), values(body), leaseMillis));
+        }
     }
 
     Object renew(ApiRequest request) throws IOException {
@@ -245,31 +248,38 @@ final class SpaceApi {
     }
 
     Object throttle(ApiRequest request, Throttle.Kind kind) throws IOException {
-        SpaceEditor editor = editor(request);
-        JsonNode body = request.body();
-        ClaimLimit limit =
-                kind == Throttle.Kind.LIMIT ? ClaimLimit.parse(DeadEntryApi.text(body, "rate")) : ClaimLimit.NONE;
-        return SpaceEditor.execute(
-                () -> editor.actions().throttle(body.path("class").asText(), kind, limit));
+        try (SpaceEditor editor = editor(request)) {
+            JsonNode body = request.body();
+            ClaimLimit limit =
+                    kind == Throttle.Kind.LIMIT ? ClaimLimit.parse(DeadEntryApi.text(body, "rate")) : ClaimLimit.NONE;
+            return SpaceEditor.execute(
+                    () -> editor.actions().throttle(body.path("class").asText(), kind, limit));
+        }
     }
 
     Object retryAll(ApiRequest request) throws IOException {
-        SpaceEditor editor = editor(request);
-        return SpaceEditor.call(() -> editor.actions().retry(DeadEntryApi.text(request.body(), "class")))
-                .thenApply(count -> Map.of("done", true, "changed", count));
+        try (SpaceEditor editor = editor(request)) {
+            return SpaceEditor.call(() -> editor.actions().retry(DeadEntryApi.text(request.body(), "class")))
+                    .thenApply(count -> Map.of("done", true, "changed", count));
+        }
     }
 
     Object runSchedule(ApiRequest request) throws IOException {
-        SpaceEditor editor = editor(request);
-        return SpaceEditor.execute(() -> editor.actions().runSchedule(DeadEntryApi.text(request.body(), "name")));
+        try (SpaceEditor editor = editor(request)) {
+            return SpaceEditor.execute(() -> editor.actions().runSchedule(DeadEntryApi.text(request.body(), "name")));
+        }
     }
 
     Object reviveDead(ApiRequest request) throws IOException {
-        return DeadEntryApi.change(editorOfAnySpace(request), false, request.body());
+        try (SpaceEditor editor = editor(request)) {
+            return DeadEntryApi.change(editor, false, request.body());
+        }
     }
 
     Object removeDead(ApiRequest request) throws IOException {
-        return DeadEntryApi.change(editorOfAnySpace(request), true, request.body());
+        try (SpaceEditor editor = editor(request)) {
+            return DeadEntryApi.change(editor, true, request.body());
+        }
     }
 
     /** Changes the entry, blocked request or transaction whose number is in the path. */
@@ -279,20 +289,19 @@ final class SpaceApi {
     }
 
     Object edit(ApiRequest request, Edit edit) throws IOException {
-        SpaceEditor editor = editor(request);
-        return SpaceEditor.execute(() -> edit.apply(editor, request.number("number")));
+        try (SpaceEditor editor = editor(request)) {
+            return SpaceEditor.execute(() -> edit.apply(editor, request.number("number")));
+        }
     }
 
     /** Returns an editor with the user's rights, for the space that the user has seen. */
     private SpaceEditor editor(ApiRequest request) throws IOException {
-        return editorOfAnySpace(request).onlyIn(DeadEntryApi.text(request.body(), "spaceId"));
-    }
-
-    private SpaceEditor editorOfAnySpace(ApiRequest request) throws IOException {
         ConsolePermissions permissions = request.login().in(publisher.rights(request.segment("space")));
         permissions.require(Right.READ);
-        reachable(request).space().queries().introduceAs(StoryFormatter.CONSOLE);
-        return new SpaceEditor(reachable(request), permissions);
+        Member member = request.login().member();
+        return new SpaceEditor(reachable(request), permissions)
+                .onlyIn(DeadEntryApi.text(request.body(), "spaceId"))
+                .inSessionOf(member == null ? "" : member.name());
     }
 
     private static long leaseMillis(JsonNode body) {

@@ -118,7 +118,7 @@ class SecuredConsoleIT {
         browser.await("dialog textarea", "").sendKeys(" again");
         browser.await("dialog button", "Save").click();
         browser.await(".line", "hello again");
-        browser.await("aside .story", "in the console");
+        browser.await("aside .story", "written by ada in the console");
     }
 
     private void startGrid(Path faketime) throws Exception {
