@@ -1,7 +1,7 @@
 // Puts the account of a queue into words and colors.
 
 import { total } from './grid';
-import type { Alert, Level, Queue, Share } from './types';
+import type { Alert, Estimate, Level, Queue, Share } from './types';
 import { count, short } from './words';
 
 /** The states in the order of a bar. Only those that can mean trouble have a warm color. */
@@ -28,6 +28,16 @@ const MARKS: Record<string, string> = {
   busy: 'bottleneck',
   aside: 'failing copy',
 };
+
+/** Returns a text such as "47", "≈6,000 ± 400" or "≈3 (at most 2,000)". */
+export function sizeOf({ count: entries, error }: Estimate): string {
+  if (error === 0) {
+    return count(entries);
+  }
+  const unit: number = 10 ** (String(entries + error).length - 1);
+  const most: number = Math.ceil((entries + error) / unit) * unit;
+  return `≈${count(entries)} ${error < entries ? `± ${count(error)}` : `(at most ${count(most)})`}`;
+}
 
 export function wordsOf({ state, ahead }: Share): string {
   return ahead ? `behind a ${ahead} one` : (STATES[state]?.words ?? state);
@@ -65,7 +75,9 @@ export function queueWith(problem: Alert, queues: Queue[]): Queue | undefined {
 
 /** Sums up a queue in a few words, such as "61 waiting, 1 dead". */
 export function briefOf(queue: Queue): string {
-  const waiting: number = queue.account.entries - countOf(queue, 'running', 'planned', 'dead', 'data');
+  const others: string[] = ['running', 'planned', 'dead', 'data'];
+  const waiting: number = countOf(queue, ...Object.keys(STATES).filter((state) => !others.includes(state)));
+  const isEstimate: boolean = queue.account.states.some((share) => share.error > 0);
   const dead: number = countOf(queue, 'dead');
   const [entries, word]: [number, string] = (
     [
@@ -75,6 +87,7 @@ export function briefOf(queue: Queue): string {
       [countOf(queue, 'data'), 'stored'],
     ] as [number, string][]
   ).find(([some]) => some > 0) ?? [0, ''];
-  const main: string = word && `${dead > 0 ? short(entries) : count(entries)} ${word}`;
+  const main: string =
+    word && `${isEstimate ? '≈' : ''}${dead > 0 || isEstimate ? short(entries) : count(entries)} ${word}`;
   return [main, dead > 0 && `${short(dead)} dead`].filter(Boolean).join(', ') || 'empty';
 }

@@ -76,6 +76,7 @@ export interface GridSpace {
   loading: boolean;
   doubts: Alert[];
   queues: Queue[];
+  moreQueues: number;
   schedules: Schedule[];
   /** The time of the figures, or 0 if there are none. */
   answeredMillis: number;

@@ -65,12 +65,17 @@ export interface Holder {
   connected: boolean;
 }
 
+/** A count that is exact if its error is 0, and otherwise a rounded estimate. */
+export interface Estimate {
+  count: number;
+  error: number;
+}
+
 /** The entries of a queue that are in one state. */
-export interface Share {
+export interface Share extends Estimate {
   state: string;
   /** The state of the entry ahead if the state is "behind", and otherwise empty. */
   ahead: string;
-  count: number;
   forMillis: number;
   /** An example, or 0. */
   entry: number;
@@ -81,13 +86,14 @@ export interface Share {
 export interface Account {
   entries: number;
   bytes: number;
-  /** False if the counts come from a sample. */
-  exact: boolean;
+  /** The most by which the count of any state can be off, including a state that is not listed. */
+  error: number;
   states: Share[];
-  reasons: { state: string; text: string; count: number; entry: number }[];
+  reasons: (Estimate & { state: string; text: string; verbatim: boolean; entry: number })[];
   keyField: string;
-  keys: { value: string; count: number }[];
+  keys: (Estimate & { value: string })[];
   consumers: { name: string; process: string; machine: string; query: string; present: boolean; goneMillis: number }[];
+  moreConsumers: number;
 }
 
 /** The past of a queue, by the console's clock. */
@@ -97,6 +103,7 @@ export interface QueuePast {
   points: {
     at: number;
     states: Record<string, number>;
+    error: number;
     in: number;
     out: number;
     failures: number;
@@ -109,7 +116,6 @@ export interface QueuePast {
 export interface Queue {
   name: string;
   className: string;
-  ready: number;
   account: Account;
   oldestMillis: number;
   oldestAtLeast: boolean;
@@ -117,7 +123,7 @@ export interface Queue {
   out: number;
   failures: number;
   leftMillis: number;
-  consumers: Holder[] | null;
+  consumers: Holder[];
   /** The cause of the queue's problem, or empty. */
   cause: string;
   /** Whether nobody has ever taken or asked for an entry of the class. */

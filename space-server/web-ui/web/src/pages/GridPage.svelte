@@ -88,7 +88,13 @@
       schedules={space.schedules}
       problems={problemsOf(space)}
       oldMillis={space.awayMillis > 0 ? space.answeredMillis : 0}
-    />
+    >
+      {#if space.moreQueues > 0}
+        <p class="note">
+          The <a class="link" href={address(space.name)}>space's page</a> has {count(space.moreQueues)} more queues.
+        </p>
+      {/if}
+    </Queues>
   {/each}
   {#if computes}<section class="card">
       <header>

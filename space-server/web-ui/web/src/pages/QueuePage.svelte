@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { paintOf, wordsOf } from '../lib/account';
+  import { paintOf, sizeOf, wordsOf } from '../lib/account';
   import { address } from '../lib/place.svelte';
   import type { Overview, Queue } from '../lib/types';
   import { bytes, count, rate, time, whereabouts } from '../lib/words';
@@ -34,12 +34,12 @@
 
 <div class="page">
   {#if queue}
-    {const { states, reasons, keys, keyField, consumers, entries, exact } = $derived(queue.account)}
+    {const { states, reasons, keys, keyField, consumers, moreConsumers, entries, error } = $derived(queue.account)}
     {#if current}<Problems {problems} calm={{ level: 'ok', says: 'No problem found.', evidence: flowOf(queue) }} />{/if}
     <section class="card" aria-label="Account">
       <header class="buttons">
         <h2>{count(entries)} {entries === 1 ? 'entry' : 'entries'}</h2>
-        <span class="faint">{bytes(queue.account.bytes)}{exact ? '' : ' · the shares are estimates'}</span>
+        <span class="faint">{bytes(queue.account.bytes)}</span>
         {#if queue.pausedClass}<span class="tag warn">paused</span>{/if}
         {#if queue.limit}<span class="tag">limit {queue.limit}</span>{/if}
         <span class="grow"></span>
@@ -50,7 +50,7 @@
       {#each states as share, at (at)}
         <div class="item">
           <b class="num state">
-            <i class="swatch" style:background={paintOf(share)}></i>{count(share.count)}
+            <i class="swatch" style:background={paintOf(share)}></i>{sizeOf(share)}
             {wordsOf(share)}
           </b>
           <span class="grow dim">{share.evidence}</span>
@@ -58,14 +58,22 @@
           <span class="example">{@render example(share.state, share.entry)}</span>
         </div>
       {/each}
+      {#if error > 0}
+        <p class="note">≈ marks an estimate. A state with up to {count(error)} entries can be missing.</p>
+      {/if}
     </section>
     {#if reasons.length > 0}
       <section class="card" aria-label="Reasons">
-        <header><h2>Reasons</h2></header>
+        <header>
+          <h2>Reasons</h2>
+          <span class="faint">the five most frequent of each state</span>
+        </header>
         {#each reasons as reason, at (at)}
           <div class="item">
-            <b class="num state">{count(reason.count)} {reason.state}</b>
-            <bdi class="grow mono">{reason.text}</bdi>
+            <b class="num state">{sizeOf(reason)} {reason.state}</b>
+            <span class="grow">
+              {#if !reason.verbatim}<span class="dim">for example</span>{/if} <bdi class="mono">{reason.text}</bdi>
+            </span>
             <span class="example">{@render example(reason.state, reason.entry)}</span>
           </div>
         {/each}
@@ -86,15 +94,19 @@
         {:else}
           <p class="empty">{queue.data ? 'No program has taken entries of this class.' : 'No consumer is known.'}</p>
         {/each}
+        {#if moreConsumers > 0}<p class="note">{count(moreConsumers)} more are not listed.</p>{/if}
       </section>
       {#if keys.length > 0}
         <section class="card" aria-label="Keys">
-          <header><h2>Most waiting entries by <bdi>{keyField}</bdi></h2></header>
+          <header>
+            <h2>Most ready entries by <bdi>{keyField}</bdi></h2>
+            <span class="faint">up to ten keys</span>
+          </header>
           {#each keys as key, at (at)}
             <div class="key">
               <bdi class="cut" title={key.value}>{key.value}</bdi>
               <i style:width="{(100 * key.count) / (keys[0]?.count || 1)}%"></i>
-              <span class="num right">{count(key.count)}</span>
+              <span class="num right">{sizeOf(key)}</span>
             </div>
           {/each}
         </section>
@@ -135,7 +147,7 @@
   }
   .key {
     display: grid;
-    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) 56px;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) 140px;
     align-items: center;
     gap: 10px;
     padding: 0 14px 9px;

@@ -1,7 +1,6 @@
 <script lang="ts">
-  import { paintOf, wordsOf } from '../lib/account';
+  import { paintOf, sizeOf, wordsOf } from '../lib/account';
   import type { Share } from '../lib/types';
-  import { count } from '../lib/words';
 
   /** Shows the share of each state in a queue. The same numbers always appear as text nearby. */
   let { states, height }: { states: Share[]; height: number } = $props();
@@ -9,8 +8,7 @@
 
 <span class={['bar', { none: states.length === 0 }]} style:height="{height}px" aria-hidden="true">
   {#each states as share, at (at)}
-    <i style:flex-grow={share.count} style:background={paintOf(share)} title="{count(share.count)} {wordsOf(share)}"
-    ></i>
+    <i style:flex-grow={share.count} style:background={paintOf(share)} title="{sizeOf(share)} {wordsOf(share)}"></i>
   {/each}
 </span>
 

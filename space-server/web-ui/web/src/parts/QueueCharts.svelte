@@ -3,7 +3,7 @@
   import { of } from '../lib/api';
   import { Poll } from '../lib/poll.svelte';
   import type { QueuePast } from '../lib/types';
-  import { moment, time } from '../lib/words';
+  import { count, moment, time } from '../lib/words';
   import Chart, { type ChartLine } from './Chart.svelte';
   import Notes from './Notes.svelte';
 
@@ -40,6 +40,7 @@
     line('out', 'c2', (point) => point.out),
     line('failed attempts', 'red', (point) => point.failures),
   ]);
+  let error: number = $derived(Math.max(0, ...steps.map((step) => step.point?.error ?? 0)));
   let spanMillis: number = $derived(SPANS[range] ?? 0);
 
   function line(name: string, color: string, value: (point: Point) => number): ChartLine {
@@ -58,7 +59,7 @@
   </header>
   <div class="charts">
     <div>
-      <h3>Entries</h3>
+      <h3>Entries{error > 0 ? `, estimated to within ${count(error)}` : ''}</h3>
       <Chart
         label="Entries by state"
         {times}

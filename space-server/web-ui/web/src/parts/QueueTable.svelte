@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { markOf, paintOf, wordsOf } from '../lib/account';
+  import { markOf, paintOf, sizeOf, wordsOf } from '../lib/account';
   import { inPipelineOrder } from '../lib/pipeline';
   import { address } from '../lib/place.svelte';
   import type { Alert, Queue } from '../lib/types';
@@ -18,19 +18,19 @@
   );
 
   function oldest(queue: Queue): string {
-    return queue.ready === 0 || queue.data || queue.oldestMillis < 1000
+    return queue.data || queue.oldestMillis < 1000
       ? ''
       : `${queue.oldestAtLeast ? 'over ' : ''}${time(queue.oldestMillis)}`;
   }
 
   function consumers(queue: Queue): string {
-    const names: string[] = (queue.consumers ?? []).map((each) => each.name);
+    const names: string[] = queue.consumers.map((each) => each.name);
     const groups: string[] = [...new Set(names)].map((name): string => {
       const copies: number = names.filter((each) => each === name).length;
       return copies > 1 ? `${name} × ${copies}` : name;
     });
     const more: string = groups.length > MOST_NAMES ? ` and ${groups.length - MOST_NAMES} more` : '';
-    return groups.slice(0, MOST_NAMES).join(', ') + more || (queue.consumers && !queue.data ? 'none' : '');
+    return groups.slice(0, MOST_NAMES).join(', ') + more || (queue.data ? '' : 'none');
   }
 </script>
 
@@ -53,7 +53,7 @@
   </thead>
   <tbody>
     {#each shown as each (each.className)}
-      {const { states, exact } = $derived(each.account)}
+      {const { states } = $derived(each.account)}
       {const mark = $derived(markOf(each, problems))}
       <tr>
         <td class="name">
@@ -65,9 +65,7 @@
         <td class="bar"><AccountBar {states} height={10} /></td>
         <td class="states">
           {#each states as share, at (at)}
-            {const text = $derived(
-              `${exact || states.length === 1 || share.state === 'running' ? '' : '≈ '}${count(share.count)} ${wordsOf(share)}`,
-            )}
+            {const text = $derived(`${sizeOf(share)} ${wordsOf(share)}`)}
             <span class="num">
               {#if states.length > 1}<i class="swatch" style:background={paintOf(share)}></i>{/if}
               {#if share.state === 'dead'}<a class="link" href={address(space, 'dead', each.className)}>{text}</a>
@@ -86,7 +84,7 @@
         <td
           class={['who dim', { blank: consumers(each) === '' }]}
           data-label="Consumers"
-          title={each.consumers?.map((who) => who.name + whereabouts(who)).join('\n')}
+          title={each.consumers.map((who) => who.name + whereabouts(who)).join('\n')}
         >
           <bdi>{consumers(each)}</bdi>
         </td>

@@ -22,7 +22,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -122,11 +121,9 @@ class RemedyCommandsTest {
 
     /** Returns the problems as they will be if nothing happens for a minute. */
     private List<Finding> problems() throws Exception {
-        Answer.Accounts now = remote.client()
-                .queries()
-                .look(new Question.Accounts(), Answer.Accounts.class)
-                .get();
-        var later = new Answer.Accounts(now.nowMillis() + LONG.toMillis(), now.classes(), now.shortage(), "", 0);
+        Answer.Accounts now = remote.client().queries().accounts().get();
+        var later =
+                new Answer.Accounts(now.nowMillis() + LONG.toMillis(), 0, 0, now.classes(), 0, now.shortage(), "", 0);
         return SpaceAccount.of("shop", later).problems();
     }
 

@@ -81,7 +81,14 @@ final class GridspaceEndpoint {
         }
     }
 
-    record PlainQueue(String name, String className, long entries, long bytes, boolean exact, List<PlainShare> states) {
+    record PlainQueue(
+            String name,
+            String className,
+            long entries,
+            long bytes,
+            boolean exact,
+            long error,
+            List<PlainShare> states) {
         PlainQueue(QueueAccount of) {
             this(
                     of.name(),
@@ -89,13 +96,14 @@ final class GridspaceEndpoint {
                     of.entries(),
                     of.bytes(),
                     of.exact(),
+                    of.error(),
                     of.states().stream().map(PlainShare::new).toList());
         }
     }
 
-    record PlainShare(String state, String ahead, long count, long forMillis, long entry) {
+    record PlainShare(String state, String ahead, long count, long error, long forMillis, long entry) {
         PlainShare(QueueAccount.Share of) {
-            this(of.state(), of.ahead(), of.count(), of.forMillis(), of.entry());
+            this(of.state(), of.ahead(), of.count(), of.error(), of.forMillis(), of.entry());
         }
     }
 

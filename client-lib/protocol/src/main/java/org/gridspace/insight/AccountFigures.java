@@ -5,12 +5,16 @@ import java.util.List;
 /**
  * Says what the entries of one class, in all its versions, wait for. Times are in milliseconds of the space's clock. Immutable.
  *
+ * <p>A count with an {@code error} above 0 is estimated from a sample. The chance that the true number differs by more is about 1 in 10,000.
+ *
  * @param bytes the total size of the entries' fields
  * @param sizes the exact numbers of entries
- * @param isExact whether each entry was examined; otherwise, the other counts are estimated from a sample
+ * @param error the largest error of any state, including the states in which the sample has no entry
  * @param parts the states that have entries. Their counts add up to the number of entries
  * @param reasons the most frequent reasons of each state, most frequent first
  * @param consumers those that are present, followed by the last one of each query that nobody has any more
+ * @param moreConsumers the number of consumers that this list leaves out
+ * @param refusal why the space refuses the requests of the consumers, if it has done so ever since the last claim; otherwise empty
  * @param slots the number of handlers that the present ones can run at once; 0 unless all of them have reported it
  * @param pausedClass the name of the class or superclass that is paused, or empty
  * @param limit the lowest limit of the class and its superclasses
@@ -20,17 +24,20 @@ public record AccountFigures(
         String className,
         long bytes,
         Sizes sizes,
-        boolean isExact,
+        long error,
         List<Part> parts,
         List<Reason> reasons,
         Keys keys,
         List<Consumer> consumers,
+        int moreConsumers,
+        String refusal,
         int slots,
         String pausedClass,
         Answer.Throttle limit,
         Trend trend,
         Attempts attempts,
-        long skippedWrites) {
+        long skippedWrites,
+        QueueActivity activity) {
     /** The heap that an entry takes in addition to its fields: the field array, the row, and slots in tables and indexes. */
     public static final int ENTRY_BYTES = 112;
 
@@ -39,6 +46,13 @@ public record AccountFigures(
         parts = List.copyOf(parts);
         reasons = List.copyOf(reasons);
         consumers = List.copyOf(consumers);
+    }
+
+    /** Returns whether no count is an estimate. */
+    public boolean isExact() {
+        return error == 0
+                && reasons.stream().allMatch(each -> each.error == 0)
+                && keys.largest.stream().allMatch(each -> each.error == 0);
     }
 
     /** The states of an entry. The order of the constants is part of the wire format. */
@@ -62,8 +76,12 @@ public record AccountFigures(
         DATA
     }
 
-    /** The numbers of entries that are available to a plain take, held by transactions, delayed and dead. */
-    public record Sizes(long ready, long held, long delayed, long dead) {}
+    /** The numbers of entries that are ready, held by transactions, delayed and dead. */
+    public record Sizes(long ready, long held, long delayed, long dead) {
+        public long entries() {
+            return ready + held + delayed + dead;
+        }
+    }
 
     /**
      * The entries in one state, or behind entries in that state.
@@ -74,17 +92,31 @@ public record AccountFigures(
      * @param entry that entry, or the entry that has the most others behind it
      * @param key the key of that entry's group, for entries that are behind it
      * @param consumer the holder of a running entry, or the last consumer of an unwanted one
+     * @param isMixed whether the query of that consumer matches only some of the entries
      */
     public record Part(
-            State state, boolean isBehind, long count, long millis, long entry, FieldPreview key, Consumer consumer) {
+            State state,
+            boolean isBehind,
+            long count,
+            long error,
+            long millis,
+            long entry,
+            FieldPreview key,
+            Consumer consumer,
+            boolean isMixed) {
         /** Returns whether the entries only wait for their turn, so that a faster consumer or a higher limit would help. */
         public boolean isBacklog() {
             return isBehind ? state == State.RUNNING : state == State.BUSY || state == State.LIMITED;
         }
     }
 
-    /** The reason of one entry, and the number of entries in its state that have the same {@link FailureCause}. */
-    public record Reason(State state, String text, long count, long entry) {}
+    /**
+     * The entries in one state whose reasons have the same {@link FailureCause}, and differ only in their values.
+     *
+     * @param text the most frequent of these reasons, which is that of {@code entry}
+     * @param isVerbatim whether all these entries are known to have exactly that reason
+     */
+    public record Reason(State state, String text, boolean isVerbatim, long count, long error, long entry) {}
 
     /**
      * The keys with the most waiting entries.
@@ -103,8 +135,8 @@ public record AccountFigures(
         }
     }
 
-    /** A key, and the number of its entries that are ready or behind another entry. */
-    public record Key(FieldPreview value, long count) {}
+    /** A key, and the number of its entries that are ready. */
+    public record Key(FieldPreview value, long count, long error) {}
 
     /**
      * One query of a client that takes or claims entries.
@@ -136,6 +168,19 @@ public record AccountFigures(
     }
 
     /**
+     * The failures within a sample of entries.
+     *
+     * @param size the number of entries in the sample
+     * @param count how many of them have failed
+     * @param alike how many of these have the most frequent {@linkplain FailureCause cause}
+     * @param reason the most frequent reason with that cause, or the newest of several
+     */
+    public record Failures(int size, int count, int alike, String reason) {
+        /** The value for an empty sample. */
+        public static final Failures NONE = new Failures(0, 0, 0, "");
+    }
+
+    /**
      * The latest first attempts, if the class has failures at present. A failure counts while its entry is unfinished.
      *
      * @param inARow the number of failures since the last success
@@ -145,9 +190,8 @@ public record AccountFigures(
      *     with a success, or with its last failure if all consumers have been replaced since
      * @param dueMillis the latest time at which the delay of a retrying entry ends, or 0 if none is delayed
      */
-    public record Attempts(
-            FlowFigures.Failures failures, int inARow, long releaseMillis, long endedMillis, long dueMillis) {
+    public record Attempts(Failures failures, int inARow, long releaseMillis, long endedMillis, long dueMillis) {
         /** The value for a class without failures. */
-        public static final Attempts NONE = new Attempts(FlowFigures.Failures.NONE, 0, 0, 0, 0);
+        public static final Attempts NONE = new Attempts(Failures.NONE, 0, 0, 0, 0);
     }
 }

@@ -3,6 +3,7 @@ package org.gridspace.insight;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of an inspection query ({@link Question}) to a space. Times are in milliseconds of the space's clock; 0
@@ -170,32 +171,6 @@ public sealed interface Answer {
         }
     }
 
-    /**
-     * The state of the types that have entries or consumers, except for job entries.
-     *
-     * @param sinceMillis the start of the leader's term, since when all reads and takes are known
-     */
-    record Queues(long sinceMillis, List<QueueFigures> types) implements Answer {
-        /** Copies the list. */
-        public Queues {
-            types = List.copyOf(types);
-        }
-    }
-
-    /**
-     * The flow of entries through the user's types, and the settings that restrict it.
-     *
-     * @param sinceMillis the time since which the answering host knows when entries were written
-     * @param types the figures of the types with the most entries
-     */
-    record Flows(long sinceMillis, List<FlowFigures> types, List<Throttle> throttles) implements Answer {
-        /** Copies the lists. */
-        public Flows {
-            types = List.copyOf(types);
-            throttles = List.copyOf(throttles);
-        }
-    }
-
     /** The classes that are paused or limited, ordered by name. */
     record Throttles(List<Throttle> all) implements Answer {
         /** Copies the list. */
@@ -224,17 +199,34 @@ public sealed interface Answer {
     }
 
     /**
-     * The accounts of the user's classes that have the most entries.
+     * The accounts of the user's classes that have had entries, a pause or a limit.
      *
+     * @param termMillis the start of the leader's term
+     * @param hostMillis the time since which the answering host knows when entries were written
+     * @param next the value of {@link Question.Accounts#after} for the next page; 0 if this is the last
      * @param largestClass the class, of any kind, that takes the most room; empty if the space has no entries
      * @param largestBytes its size on the disk if that is short, and otherwise in the heap
      */
     record Accounts(
-            long nowMillis, List<AccountFigures> classes, Shortage shortage, String largestClass, long largestBytes)
+            long nowMillis,
+            long termMillis,
+            long hostMillis,
+            List<AccountFigures> classes,
+            int next,
+            Shortage shortage,
+            String largestClass,
+            long largestBytes)
             implements Answer {
         /** Copies the list. */
         public Accounts {
             classes = List.copyOf(classes);
+        }
+
+        /** Returns this page, preceded by the classes of an earlier one. */
+        public Accounts after(Accounts earlier) {
+            List<AccountFigures> all =
+                    Stream.concat(earlier.classes.stream(), classes.stream()).toList();
+            return new Accounts(nowMillis, termMillis, hostMillis, all, next, shortage, largestClass, largestBytes);
         }
     }
 

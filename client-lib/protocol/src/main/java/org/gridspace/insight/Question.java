@@ -7,7 +7,7 @@ public sealed interface Question {
 
     /** Returns the protocol version that the release of the answering host must support, at any feature level. */
     default int hostVersion() {
-        return this instanceof Throttles ? 9 : 1;
+        return this instanceof Accounts || this instanceof Throttles || this instanceof Term ? 9 : 1;
     }
 
     /** A query whose result can show the values of job entries. */
@@ -76,21 +76,26 @@ public sealed interface Question {
     /** Lists the heaps of shared objects that have waiting threads or are the largest. Result: {@link Answer.Heaps}. */
     record Heaps() implements Question {}
 
-    /** Asks how the entries of each type are being consumed. Result: {@link Answer.Queues}. */
-    record Queues() implements Question {}
-
-    /** Asks where the entries of each type come from and how they end. Result: {@link Answer.Flows}. */
-    record Flows() implements Question {}
-
     /**
      * Asks who else consumes the class of a type, in any version. Needs the right {@code take}. Result: {@link Answer.Consumption}.
      *
-     * @param slots the number of handlers that the asking consumer can run at once, or 0; {@link Flows} reports it
+     * @param slots the number of handlers that the asking consumer can run at once, or 0; {@link Accounts} reports it
      */
     record Consumption(int type, int slots) implements Question {}
 
-    /** Asks what the entries of each class wait for, and whether the space is full. Result: {@link Answer.Accounts}. */
-    record Accounts() implements Question {}
+    /**
+     * Asks what the entries of up to {@value #MOST_LINES} classes wait for, how they flow, and whether the space is full. Result:
+     * {@link Answer.Accounts}.
+     *
+     * @param after 0 for the first page, or {@link Answer.Accounts#next}
+     */
+    record Accounts(int after) implements Question {}
+
+    /** Requests the start of the leader's term. Result: {@link Answer.Time}. */
+    record Term() implements Question {}
+
+    /** Stands for a query that only the previous release sends. The space refuses it, and keeps the session. */
+    record Retired() implements Question {}
 
     /** Lists the pauses and limits of classes. Result: {@link Answer.Throttles}. */
     record Throttles() implements Question {}

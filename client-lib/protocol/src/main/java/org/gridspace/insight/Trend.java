@@ -3,7 +3,6 @@ package org.gridspace.insight;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.gridspace.insight.FlowFigures.Sample;
 
 /**
  * The rates at which entries join and leave a backlog. Immutable.
@@ -31,6 +30,9 @@ public record Trend(boolean isKnown, boolean grows, long inPerHour, long outPerH
 
     /** The share of a limit from which it explains a backlog. */
     private static final double AT_LIMIT = 0.8;
+
+    /** The size of a class at one moment. Transactions hold {@code held} entries, and {@code entries} counts all states. */
+    public record Sample(long atMillis, long ready, long held, long entries, long written) {}
 
     /**
      * Looks at the second half of the backlog's life, in which the backlog of a burst shrinks, or at the time since a steady growth
@@ -101,7 +103,8 @@ public record Trend(boolean isKnown, boolean grows, long inPerHour, long outPerH
         return samples.stream().reduce(samples.get(0), (found, each) -> each.atMillis() <= millis ? each : found);
     }
 
-    private static long departures(Sample from, Sample to) {
+    /** Returns the number of entries that have left the space between two samples. */
+    public static long departures(Sample from, Sample to) {
         return Math.max(0, to.written() - from.written() + from.entries() - to.entries());
     }
 

@@ -125,11 +125,11 @@ final class InspectionCodec {
             case 8 -> new Question.Clients(in.number());
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
-            case 20 -> new Question.Queues();
+            case 20, 21, 23, 25 -> new Question.Retired();
             case 22 -> new Question.Consumption(count(in), count(in));
-            case 23 -> new Question.Flows();
             case 24 -> new Question.Deaths(count(in), in.number());
-            case 25 -> new Question.Accounts();
+            case 27 -> new Question.Accounts(count(in));
+            case 28 -> new Question.Term();
             case 26 -> new Question.Throttles();
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
@@ -216,12 +216,10 @@ final class InspectionCodec {
             case 7 -> new Answer.Clients(list(in, InspectionCodec::client), flag(in));
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
-            case 20 -> QueueCodec.readQueues(in);
             case 22 -> QueueCodec.readConsumption(in);
-            case 23 -> FlowCodec.read(in);
             case 24 -> QueueCodec.readDeaths(in);
-            case 25 -> AccountCodec.read(in);
-            case 26 -> new Answer.Throttles(list(in, FlowCodec::throttle));
+            case 27 -> AccountCodec.read(in);
+            case 26 -> new Answer.Throttles(list(in, AccountCodec::throttle));
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);
@@ -285,7 +283,7 @@ final class InspectionCodec {
                 count(in),
                 count(in),
                 count(in),
-                list(in, InspectionCodec::type));
+                list(in, WireLimits.CENSUS_TYPES, InspectionCodec::type));
     }
 
     private static void type(Answer.TypeFigures type, WireWriter out) {
@@ -536,7 +534,11 @@ final class InspectionCodec {
     }
 
     static <T> List<T> list(WireReader in, ElementReader<T> get) throws WireFormatException {
-        int count = in.count(MAX_LIST_SIZE, 1, "list elements");
+        return list(in, MAX_LIST_SIZE, get);
+    }
+
+    private static <T> List<T> list(WireReader in, int maxSize, ElementReader<T> get) throws WireFormatException {
+        int count = in.count(maxSize, 1, "list elements");
         var list = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) {
             list.add(get.get(in));

@@ -3,20 +3,21 @@ package org.gridspace.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collections;
 import java.util.List;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
-import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
-import org.gridspace.insight.QueueFigures;
+import org.gridspace.insight.QueueActivity;
 import org.gridspace.insight.Row;
 import org.gridspace.insight.Story;
 import org.gridspace.insight.Trend;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InspectionCodecTest {
     private static final Filter OPEN = new Filter(
@@ -25,7 +26,6 @@ class InspectionCodecTest {
     private static final Row.Hold HOLD = new Row.Hold(Row.Keeping.TAKEN, 9, 4, 70_000);
     private static final Row ROW = new Row(77, 2, List.of(CELL, FieldPreview.NULL), 60_000, Long.MAX_VALUE, HOLD);
     private static final Answer.TypeFigures TYPE = new Answer.TypeFigures(2, 1000, 3, 40_000, 2000, 1000, 5);
-    private static final QueueFigures.Failure FAILURE = new QueueFigures.Failure(78, 3, "no stock", "packer");
     private static final Story.Event EVENT = new Story.Event(
             Story.Kind.REMOVED, 3, 10, 20, Story.TASK, "billing", 9, 500, "why", List.of(new Story.Link(78, 4)), 12);
     private static final Answer.Wait WAIT = new Answer.Wait(
@@ -52,12 +52,12 @@ class InspectionCodecTest {
                 new Question.Clients(4),
                 new Question.Transactions(1L << 41),
                 new Question.Locks("scene"),
-                new Question.Queues(),
+                new Question.Retired(),
                 new Question.Heaps(),
                 new Question.History(OPEN, 3, Long.MAX_VALUE, true),
                 new Question.Consumption(3, 8),
-                new Question.Flows(),
-                new Question.Accounts(),
+                new Question.Term(),
+                new Question.Accounts(300),
                 new Question.Throttles(),
                 new Question.Deaths(2, 77),
                 new Question.Time(),
@@ -78,37 +78,39 @@ class InspectionCodecTest {
                 "shop.Order",
                 900,
                 new AccountFigures.Sizes(1, 2, 3, 4),
-                true,
-                List.of(new AccountFigures.Part(AccountFigures.State.DEAD, true, 5, 60, 7, CELL, consumer)),
-                List.of(new AccountFigures.Reason(AccountFigures.State.RETRYING, "no stock", 3, 8)),
-                new AccountFigures.Keys("tenant", true, List.of(new AccountFigures.Key(CELL, 6))),
+                12,
+                List.of(new AccountFigures.Part(AccountFigures.State.DEAD, true, 5, 2, 60, 7, CELL, consumer, true)),
+                List.of(new AccountFigures.Reason(AccountFigures.State.RETRYING, "no stock", true, 3, 1, 8)),
+                new AccountFigures.Keys("tenant", true, List.of(new AccountFigures.Key(CELL, 6, 4))),
                 List.of(consumer),
+                13,
+                "too full",
                 16,
                 "shop.Document",
                 new Answer.Throttle("shop.Order", false, 5, 1_000),
                 new Trend(true, false, 30, 20),
-                new AccountFigures.Attempts(new FlowFigures.Failures(20, 9, 8, "no stock"), 4, 50, 60, 70),
-                11);
-        return new Answer.Accounts(
-                90, List.of(figures), new Answer.Shortage(true, false, true, "it has 1 MB free"), "shop.Order", 800);
-    }
-
-    private static Answer flows() {
-        return new Answer.Flows(
-                5,
-                List.of(new FlowFigures(
-                        2,
-                        90,
-                        9,
+                new AccountFigures.Attempts(new AccountFigures.Failures(20, 9, 8, "no stock"), 4, 50, 60, 70),
+                11,
+                new QueueActivity(
+                        77,
+                        6,
                         3,
-                        List.of(new FlowFigures.Inflow(1, 4, "till 1 elm", 70)),
-                        8,
-                        true,
-                        new FlowFigures.Failures(20, 12, 11, "no stock"),
-                        new FlowFigures.Failures(3, 3, 2, "no street"),
-                        new FlowFigures.BlockedGroups(2, 9, 77, 6, 1, CELL, "no tax"),
-                        List.of(new FlowFigures.Sample(80_000, 5, 1, 9, 99)))),
-                List.of(new Answer.Throttle("shop.Order", true, 5, 1_000)));
+                        List.of(4L),
+                        2,
+                        40,
+                        new QueueActivity.Totals(99, 95, 90, 9, 3),
+                        new QueueActivity.Recent(
+                                10_000, 9, 8, 7, 6, List.of(new QueueActivity.Inflow("shop.Cart", 4, "till 1 elm", 5))),
+                        List.of(5L, 1L)));
+        return new Answer.Accounts(
+                90,
+                20,
+                10,
+                List.of(figures),
+                300,
+                new Answer.Shortage(true, false, true, "it has 1 MB free"),
+                "shop.Order",
+                800);
     }
 
     static List<Answer> answers() {
@@ -118,9 +120,7 @@ class InspectionCodecTest {
                 new Answer.Page(List.of(ROW, ROW), 77, false),
                 new Answer.FieldChunk(new byte[] {1, 2}),
                 new Answer.Waiting(List.of(WAIT), true),
-                new Answer.Queues(5, List.of(new QueueFigures(2, 77, 6, 7, 8, List.of(4L), FAILURE, FAILURE))),
                 new Answer.Deaths(List.of(new Answer.DeadGroup("no stock", List.of(7L))), 7, true, List.of(80_000L)),
-                flows(),
                 accounts(),
                 new Answer.Throttles(List.of(new Answer.Throttle("shop.Order", true, 5, 1_000))),
                 new Answer.Load("shop.Order.scan", 1 << 30, true),
@@ -200,6 +200,20 @@ class InspectionCodecTest {
                 new Answer.Page(rows, 8, true),
                 new Answer.Figures(90_000, 1, 77, 1, 2, 5, 10, 3, 2, 1, 4, types),
                 new Answer.Explanation(WAIT, 9, 9, rows, 9, findings, rows, 1, types, 0, proof));
+    }
+
+    @Test
+    void figures_ofTenThousandTypes_areComplete() throws Exception {
+        var figures = new Answer.Figures(9, 1, 77, 1, 2, 5, 10, 3, 2, 1, 4, Collections.nCopies(10_000, TYPE));
+
+        assertThat(sent(figures)).isEqualTo(figures);
+    }
+
+    @ParameterizedTest
+    @ValueSource(bytes = {20, 21, 23, 25})
+    void question_ofThePreviousRelease_isRetiredInsteadOfMalformed(byte kind) throws Exception {
+        assertThat(InspectionCodec.readQuestion(new WireReader(new byte[] {kind}, 0, 1)))
+                .isEqualTo(new Question.Retired());
     }
 
     @Test

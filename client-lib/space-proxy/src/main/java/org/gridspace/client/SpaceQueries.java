@@ -63,6 +63,18 @@ public final class SpaceQueries {
                 .send(session, 0, sequence -> new Request.Ask(sequence, question));
     }
 
+    /** Returns the accounts of all of the user's classes, for which it asks page by page. */
+    public CompletableFuture<Answer.Accounts> accounts() {
+        return look(new Question.Accounts(0), Answer.Accounts.class).thenCompose(this::withLaterPages);
+    }
+
+    private CompletableFuture<Answer.Accounts> withLaterPages(Answer.Accounts earlier) {
+        return earlier.next() == 0
+                ? CompletableFuture.completedFuture(earlier)
+                : look(new Question.Accounts(earlier.next()), Answer.Accounts.class)
+                        .thenCompose(page -> withLaterPages(page.after(earlier)));
+    }
+
     /** Returns the pauses and limits, ordered by class name. A class can have one before the space knows the class. */
     public CompletableFuture<List<Answer.Throttle>> throttles() {
         return look(new Question.Throttles(), Answer.Throttles.class).thenApply(Answer.Throttles::all);

@@ -240,12 +240,15 @@ class ClaimAheadTest extends ConsumerRig {
 
         awaitDone(BACKLOG);
         await().until(() -> new SimpleCall<>(
-                        Reply.Told.class, (Reply.Told told, long sent) -> (Answer.Flows) told.answer())
-                        .send(consumer.source.current(), 0, sequence -> new Request.Ask(sequence, new Question.Flows()))
+                        Reply.Told.class, (Reply.Told told, long sent) -> (Answer.Accounts) told.answer())
+                        .send(
+                                consumer.source.current(),
+                                0,
+                                sequence -> new Request.Ask(sequence, new Question.Accounts(0)))
                         .get()
-                        .types()
+                        .classes()
                         .stream()
-                        .anyMatch(flow -> flow.slots() == 3));
+                        .anyMatch(each -> each.slots() == 3));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.client.EntryConsumer.State;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.junit.jupiter.api.Test;
@@ -149,8 +150,13 @@ class InnocentEntriesTest extends ConsumerRig {
         Retry slower = Retry.attempts(3).backoff(Duration.ofMillis(500), Duration.ofMillis(500));
         space.consume(WORK, slower, 1, this::broken);
         SpaceQueries queries = space.standard().client().queries();
-        await().until(() -> queries.look(new Question.Queues(), Answer.Queues.class).get().types().stream()
-                .anyMatch(type -> type.returning().reason().contains("leaves the last attempt")));
+        await().until(() ->
+                queries
+                        .look(new Question.Browse(Filter.ALL, 0, false, Question.MOST_LINES), Answer.Page.class)
+                        .get()
+                        .rows()
+                        .stream()
+                        .anyMatch(row -> row.hold().reason().contains("leaves the last attempt")));
         permits.release(21);
 
         awaitDone(21);

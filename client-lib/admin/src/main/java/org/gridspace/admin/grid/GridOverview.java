@@ -48,6 +48,7 @@ public record GridOverview(
      * @param loading whether its answer is pending and not late yet, although {@code awayMillis} is above 0
      * @param doubts as in {@link SpaceOverview#doubts}
      * @param queues up to {@value #MAX_QUEUES} of {@link SpaceOverview#queues}, as of {@code answeredMillis}
+     * @param moreQueues the number of queues that this list leaves out
      * @param schedules as in {@link SpaceOverview#schedules}
      * @param answeredMillis the time of day of its last complete answer, or 0 if there has been none
      * @param missing whether it neither responds nor is registered, so that it can be dismissed
@@ -60,6 +61,7 @@ public record GridOverview(
             boolean loading,
             List<Finding> doubts,
             List<QueueSummary> queues,
+            int moreQueues,
             List<ScheduleSummary> schedules,
             long answeredMillis,
             boolean missing) {
@@ -70,7 +72,7 @@ public record GridOverview(
 
         /** Describes a space without telling anything about its contents. */
         public static Space withoutFigures(String name, long awayMillis, long entries, boolean loading) {
-            return new Space(name, awayMillis, entries, 0, loading, List.of(), List.of(), List.of(), 0, false);
+            return new Space(name, awayMillis, entries, 0, loading, List.of(), List.of(), 0, List.of(), 0, false);
         }
     }
 }

@@ -92,10 +92,9 @@ final class MonitoredSpace {
                     last == null
                             ? List.of()
                             : last.queues().stream()
-                                    .sorted(Comparator.comparing(
-                                            queue -> queue.finding().isEmpty()))
                                     .limit(GridOverview.Space.MAX_QUEUES)
                                     .toList(),
+                    last == null ? 0 : Math.max(0, last.queues().size() - GridOverview.Space.MAX_QUEUES),
                     last == null ? List.of() : last.schedules(),
                     space.poller.answeredMillis(),
                     !isListed && awayMillis > 0 && !isLoading);

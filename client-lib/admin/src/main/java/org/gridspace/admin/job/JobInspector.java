@@ -149,8 +149,8 @@ public final class JobInspector {
         boolean isNeeded = statuses.entrySet().stream()
                 .anyMatch(each -> !each.getValue().isOver() && !specs.containsKey(each.getKey()));
         if (isNeeded) {
-            termMillis = Answers.get(space.queries().look(new Question.Queues(), Answer.Queues.class))
-                    .sinceMillis();
+            termMillis = Answers.get(space.queries().look(new Question.Term(), Answer.Time.class))
+                    .nowMillis();
         }
     }
 

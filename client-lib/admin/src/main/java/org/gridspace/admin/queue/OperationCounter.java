@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * reads, which only the leader counts. Confined to one thread at a time.
  */
 public final class OperationCounter {
-    private static final int MAX_TYPES = 1024;
-
     private final Map<Integer, Count> totals = new HashMap<>();
     private final Map<String, Long> readsAt = new HashMap<>();
     private Count total = new Count(0, 0, 0);
@@ -42,31 +40,28 @@ public final class OperationCounter {
         if (before != null
                 && (figures.lastEntry() < before.lastEntry() || figures.sinceMillis() != before.sinceMillis())) {
             readsAt.clear(); // a new space with the same name, so all of its counts are new
-            count(figures, List.of(), 0, reads);
+            count(figures, List.of(), reads);
         } else if (before != null) {
-            count(figures, before.types(), before.lastEntry(), reads - readsAt.getOrDefault(place, reads));
+            count(figures, before.types(), reads - readsAt.getOrDefault(place, reads));
         }
         readsAt.put(place, reads);
         last = figures;
         return new Reading(figures, total);
     }
 
-    private void count(Answer.Figures figures, List<Answer.TypeFigures> before, long lastEntryBefore, long reads) {
+    private void count(Answer.Figures figures, List<Answer.TypeFigures> before, long reads) {
         var earlier = new HashMap<Integer, Answer.TypeFigures>();
         before.forEach(type -> earlier.put(type.type(), type));
         long written = 0;
         long taken = 0;
         for (Answer.TypeFigures now : figures.types()) {
-            // A type is new unless it may have been omitted from the last report.
-            Answer.TypeFigures then = earlier.getOrDefault(
-                    now.type(), before.size() < MAX_TYPES ? new Answer.TypeFigures(now.type(), 0, 0, 0, 0, 0, 0) : now);
+            Answer.TypeFigures then =
+                    earlier.getOrDefault(now.type(), new Answer.TypeFigures(now.type(), 0, 0, 0, 0, 0, 0));
             totals.put(now.type(), of(now.type()).plus(now.written() - then.written(), now.taken() - then.taken(), 0));
             written += now.written() - then.written();
             taken += now.taken() - then.taken();
         }
-        // Entry IDs are only the second choice, because the turns of groups use them up too.
-        boolean isComplete = figures.types().size() < MAX_TYPES;
-        total = total.plus(isComplete ? written : figures.lastEntry() - lastEntryBefore, taken, reads);
+        total = total.plus(written, taken, reads);
     }
 
     /** Returns the totals for all types. */

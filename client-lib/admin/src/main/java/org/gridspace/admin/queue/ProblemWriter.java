@@ -11,8 +11,8 @@ import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.QueueRule.Symptom;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.AccountFigures;
+import org.gridspace.insight.AccountFigures.Failures;
 import org.gridspace.insight.AccountFigures.Part;
-import org.gridspace.insight.FlowFigures.Failures;
 import org.gridspace.insight.Trend;
 import org.gridspace.wire.ClaimRequest.Throttle;
 
@@ -47,30 +47,32 @@ final class ProblemWriter {
     private String title(Symptom symptom) {
         Part main = symptom.main();
         String waited = time(queue.since(main.millis()));
-        String entries = count(symptom.count()) + " " + name + (symptom.count() == 1 ? " entry" : " entries");
-        String conditions = Words.conditions(main.consumer());
+        boolean isOne = symptom.shown().isOne();
+        String entries = symptom.shown().with(name + " entry", name + " entries");
+        String conditions = main.isMixed() ? "" : Words.conditions(main.consumer());
         return switch (symptom.cause()) {
             case RELEASE ->
                 name + " has been failing since " + consumers() + " started "
                         + time(queue.since(figures.attempts().releaseMillis())) + " ago: " + latestReason(Words.SHORT);
             case FAILING -> "The consumers of " + name + " mostly fail: " + latestReason(Words.SHORT);
             case UNWANTED ->
-                entries + (conditions.isEmpty() ? "" : " with " + conditions)
-                        + (symptom.count() == 1 ? " has" : " have") + " had no consumer for " + waited + ".";
+                entries + (conditions.isEmpty() ? "" : " with " + conditions) + (isOne ? " has" : " have")
+                        + " had no consumer for " + waited + ".";
+            case REFUSED -> "The space refuses the claims of " + name + ", and " + waiting(symptom) + ".";
             case STALLED -> "The consumers of " + name + " finish nothing, and " + waiting(symptom) + ".";
             case PAUSED -> "The class " + name + " is paused, and " + waiting(symptom) + ".";
             case FLOOD ->
                 QueueRule.floodingKey(figures)
                         .map(key -> name + " is flooded by " + queue.key(Words.value(key.value())) + ", with "
-                                + count(key.count()) + " of "
-                                + count(figures.sizes().ready()) + " waiting entries.")
+                                + Estimate.rounded(key.count(), key.error()) + " of "
+                                + count(figures.sizes().ready()) + " ready entries.")
                         .orElseThrow();
             case LIMIT ->
                 "The limit of " + queue.limit() + " is too low for " + name + ", and " + waiting(symptom) + ".";
             case BUSY -> "The consumers of " + name + " do not keep up, and " + waiting(symptom) + ".";
             case POISON -> failed(symptom, " keeps failing", " keep failing");
             case BACKOFF ->
-                entries + (symptom.count() == 1 ? " still waits" : " still wait")
+                entries + (isOne ? " still waits" : " still wait")
                         + " for a retry after failures that ended "
                         + time(queue.since(figures.attempts().endedMillis())) + " ago.";
             case DEAD -> failed(symptom, " is dead", " are dead");
@@ -79,18 +81,19 @@ final class ProblemWriter {
     }
 
     private static String waiting(Symptom symptom) {
-        return count(symptom.count(), "entry waits", "entries wait");
+        return symptom.shown().with("entry waits", "entries wait");
     }
 
     private String failed(Symptom symptom, String one, String several) {
         Part main = symptom.main();
-        long behind = symptom.count() - main.count();
-        return (main.count() == 1
+        Estimate behind = Estimate.of(symptom.parts().stream().filter(part -> !part.equals(main)));
+        return (Estimate.of(main).isOne()
                         ? name + " #" + main.entry() + one
-                        : count(main.count()) + " " + name + " entries" + several)
-                + (behind == 0 ? "" : ", with " + count(behind) + " more waiting behind")
+                        : Estimate.of(main) + " " + name + " entries" + several)
+                + (behind.count() == 0 ? "" : ", with " + behind + " more waiting behind")
                 + queue.reason(main.state())
-                        .map(reason -> ": " + Words.quoted(reason.text(), Words.SHORT))
+                        .map(reason -> (reason.count() >= main.count() ? ": " : ", for example with ")
+                                + Words.quoted(reason.text(), Words.SHORT))
                         .orElse("")
                 + ".";
     }
@@ -116,19 +119,19 @@ final class ProblemWriter {
             int inARow = figures.attempts().inARow();
             sentences.add(
                     inARow == latest.count()
-                            ? "The last " + Words.entries(inARow) + " have all failed."
+                            ? "The last " + count(inARow, "entry", "entries") + " have all failed."
                             : latest.count() + " of the last " + latest.size() + " entries have failed.");
             sentences.add((latest.alike() == latest.count() ? "All" : latest.alike()) + " of them failed like this"
                     + (Words.isShort(latest.reason()) ? "." : ": " + latestReason(Words.LONG)));
             symptom.parts().stream()
                     .map(part -> part.isBehind()
                             ? queue.evidence(part)
-                            : count(part.count(), "entry is ", "entries are ")
+                            : Estimate.of(part).with("entry is ", "entries are ")
                                     + (part.isBacklog() ? "waiting" : Words.of(part.state())) + ".")
                     .forEach(sentences::add);
         } else if (main.isBacklog()) {
             sentences.add("The oldest entry has waited " + longest + ".");
-            sentences.add(queue.rates());
+            sentences.add(symptom.cause() == QueueCause.REFUSED ? queue.refusal() : queue.rates());
             sentences.add(figures.limit().claims() == 0 ? "" : "The class is limited to " + queue.limit() + ".");
             symptom.parts().stream().filter(Part::isBehind).map(queue::evidence).forEach(sentences::add);
         } else {
@@ -155,6 +158,7 @@ final class ProblemWriter {
                 "Correct the program or what it depends on, and then " + again
                         + ". Pausing the class saves their attempts.";
             case UNWANTED -> "Start their consumer, or remove the entries.";
+            case REFUSED -> "Remove the cause that the refusal names. The consumers then continue.";
             case STALLED -> "A handler may hang, be slow or lack a worker. Look at its stack, and give it a timeout.";
             case PAUSED -> "Resume the class with " + queue.command("queues resume", figures.pausedClass(), "") + ".";
             case FLOOD ->

@@ -10,16 +10,19 @@ import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
 
 /**
- * Says what the entries of one class wait for. This is the JSON form, whose texts may quote users' text. Immutable.
+ * Says what the entries of one class wait for. This is the JSON form, whose texts may quote users' text. A count
+ * with an {@code error} above 0 is a rounded {@link Estimate}. Immutable.
  *
  * @param name the simple class name, or the binary one if another class has the same simple name
  * @param bytes the total size of the entries' fields
- * @param exact whether each entry was examined; otherwise, the counts other than {@code entries} are estimates
- * @param states the states that have entries. Their counts add up to {@code entries}
- * @param reasons the most frequent reasons of the postponed, the retrying and the dead entries
+ * @param exact whether no count is an estimate. {@code entries} never is one
+ * @param error the most by which the entries of any state can differ from its count, which is 0 if the state is not listed
+ * @param states the states that have entries. Before rounding, their counts add up to {@code entries}
+ * @param reasons the five most frequent reasons of the postponed, of the retrying and of the dead entries
  * @param keyField the field by which consumers group this class, or else another class; empty if there is none
- * @param keys its values with the most waiting entries
+ * @param keys its ten values with the most ready entries
  * @param consumers those that are present, followed by the last one of each query that nobody has any more
+ * @param moreConsumers the number of consumers that this list leaves out
  */
 public record QueueAccount(
         String name,
@@ -27,11 +30,13 @@ public record QueueAccount(
         long entries,
         long bytes,
         boolean exact,
+        long error,
         List<Share> states,
         List<Reason> reasons,
         String keyField,
         List<Key> keys,
-        List<Consumer> consumers) {
+        List<Consumer> consumers,
+        int moreConsumers) {
     /** The state of the entries that wait for another one of their group. */
     public static final String BEHIND = "behind";
 
@@ -63,13 +68,18 @@ public record QueueAccount(
      * @param entry the ID of one of them or of an entry that they are behind, or 0
      * @param evidence one sentence
      */
-    public record Share(String state, String ahead, long count, long forMillis, long entry, String evidence) {}
+    public record Share(
+            String state, String ahead, long count, long error, long forMillis, long entry, String evidence) {}
 
-    /** The reason of one entry, and the number of entries in its state that have the same cause. */
-    public record Reason(String state, String text, long count, long entry) {}
+    /**
+     * The most frequent reason among the entries that have one state and one cause, and their number.
+     *
+     * @param verbatim whether all of them have exactly this reason
+     */
+    public record Reason(String state, String text, boolean verbatim, long count, long error, long entry) {}
 
-    /** A key as text, and the number of its entries that are ready or behind another entry. */
-    public record Key(String value, long count) {}
+    /** A key as text, and the number of its entries that are ready. */
+    public record Key(String value, long count, long error) {}
 
     /**
      * One query of a program.
@@ -89,36 +99,54 @@ public record QueueAccount(
 
     static QueueAccount of(QueueView queue) {
         AccountFigures figures = queue.figures();
+        List<Share> states = figures.parts().stream()
+                .sorted(ORDER)
+                .map(part -> share(part, queue))
+                .toList();
+        long ofBehind = states.stream()
+                .filter(each -> each.state.equals(BEHIND))
+                .mapToLong(Share::error)
+                .sum();
+        long error = states.stream().mapToLong(Share::error).reduce(Math.max(figures.error(), ofBehind), Math::max);
         return new QueueAccount(
                 queue.name(),
                 figures.className(),
-                figures.parts().stream().mapToLong(Part::count).sum(),
+                figures.sizes().entries(),
                 figures.bytes(),
                 figures.isExact(),
-                figures.parts().stream()
-                        .sorted(ORDER)
-                        .map(part -> share(part, queue))
-                        .toList(),
-                figures.reasons().stream()
-                        .map(each -> new Reason(
-                                Words.of(each.state()),
-                                Texts.cleaned(each.text(), Words.LONG),
-                                each.count(),
-                                each.entry()))
-                        .toList(),
+                Estimate.roundedUp(error),
+                states,
+                figures.reasons().stream().map(QueueAccount::reason).toList(),
                 figures.keys().field(),
-                figures.keys().largest().stream()
-                        .map(each -> new Key(Words.value(each.value()), each.count()))
-                        .toList(),
-                figures.consumers().stream().map(each -> consumer(each, queue)).toList());
+                figures.keys().largest().stream().map(QueueAccount::key).toList(),
+                figures.consumers().stream().map(each -> consumer(each, queue)).toList(),
+                figures.moreConsumers());
+    }
+
+    private static Reason reason(AccountFigures.Reason reason) {
+        var size = Estimate.rounded(reason.count(), reason.error());
+        return new Reason(
+                Words.of(reason.state()),
+                Texts.cleaned(reason.text(), Words.LONG),
+                reason.isVerbatim(),
+                size.count(),
+                size.error(),
+                reason.entry());
+    }
+
+    private static Key key(AccountFigures.Key key) {
+        var size = Estimate.rounded(key.count(), key.error());
+        return new Key(Words.value(key.value()), size.count(), size.error());
     }
 
     private static Share share(Part part, QueueView queue) {
         boolean isDue = !part.isBehind() && (part.state() == State.PLANNED || part.state() == State.POSTPONED);
+        var size = Estimate.of(part);
         return new Share(
                 part.isBehind() ? BEHIND : Words.of(part.state()),
                 part.isBehind() ? Words.of(part.state()) : "",
-                part.count(),
+                size.count(),
+                size.error(),
                 isDue ? -1 : queue.since(part.millis()),
                 part.entry(),
                 queue.evidence(part));

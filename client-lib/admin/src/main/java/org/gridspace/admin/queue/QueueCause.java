@@ -12,6 +12,8 @@ public enum QueueCause {
     FAILING,
     /** No present consumer asks for the entries. */
     UNWANTED,
+    /** The space refuses the claims of the consumers. */
+    REFUSED,
     /** The consumers finish no entry. */
     STALLED,
     PAUSED,

@@ -42,9 +42,10 @@ public final class QueuePast {
      *
      * @param at the time of the first poll
      * @param states the entries by state, at the poll with the most entries
+     * @param error the most by which these counts can be off
      * @param in the mean of the entries written per second; {@code out} and {@code failures} are means too
      */
-    public record Point(long at, Map<String, Long> states, float in, float out, float failures) {
+    public record Point(long at, Map<String, Long> states, long error, float in, float out, float failures) {
         long entries() {
             return states.values().stream().mapToLong(Long::longValue).sum();
         }
@@ -78,6 +79,7 @@ public final class QueuePast {
             points.add(new Point(
                     step.at,
                     poll.entries() >= step.entries() ? poll.states : step.states,
+                    Math.max(poll.error, step.error),
                     mean(step.in, poll.in),
                     mean(step.out, poll.out),
                     mean(step.failures, poll.failures)));
@@ -97,7 +99,9 @@ public final class QueuePast {
             Map<String, Long> states = queue.account().states().stream()
                     .collect(Collectors.toUnmodifiableMap(
                             QueueAccount.Share::state, QueueAccount.Share::count, Long::sum));
-            var poll = new Point(nowMillis, states, (float) queue.in(), (float) queue.out(), (float) queue.failures());
+            var poll = new Point(
+                    nowMillis, states, queue.account().error(), (float) queue.in(), (float) queue.out(), (float)
+                            queue.failures());
             series.forEach((range, points) -> points.add(range, poll));
             seenMillis = nowMillis;
         }
@@ -113,7 +117,7 @@ public final class QueuePast {
         }
     }
 
-    /** Records a poll. Of too many queues, it keeps the first ones, which are the largest. */
+    /** Records a poll. Of too many queues, it keeps the first ones, which have a problem or are the largest. */
     public synchronized void add(long nowMillis, List<QueueSummary> summaries, List<Finding> alerts) {
         for (QueueSummary summary : summaries.subList(0, Math.min(summaries.size(), MAX_QUEUES))) {
             queues.computeIfAbsent(summary.className(), name -> new Queue()).add(nowMillis, summary);

@@ -35,6 +35,10 @@ final class QueueRule {
         long count() {
             return parts.stream().mapToLong(Part::count).sum();
         }
+
+        Estimate shown() {
+            return Estimate.of(parts.stream());
+        }
     }
 
     /**
@@ -109,7 +113,9 @@ final class QueueRule {
         }
         boolean isLimited = figures.trend().reaches(figures.limit())
                 || parts.stream().anyMatch(part -> part.state() == State.LIMITED);
-        if (!isLimited && figures.trend().outPerHour() == 0) {
+        if (!figures.refusal().isEmpty()) {
+            return QueueCause.REFUSED;
+        } else if (!isLimited && figures.trend().outPerHour() == 0) {
             return QueueCause.STALLED;
         }
         return floodingKey(figures).isPresent() ? QueueCause.FLOOD : isLimited ? QueueCause.LIMIT : QueueCause.BUSY;

@@ -1,14 +1,23 @@
 package org.gridspace.admin.queue;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.job.JobInspector;
 import org.gridspace.admin.session.HoldingClient;
+import org.gridspace.client.session.ClientName;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
-import org.gridspace.insight.FlowFigures;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.QueueActivity;
+import org.gridspace.insight.QueueActivity.Inflow;
+import org.gridspace.insight.QueueActivity.Recent;
+import org.gridspace.insight.Story;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +26,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the simple class name, or the binary one if another class has the same simple name
  * @param className the binary class name
- * @param ready the number of entries that a take can get, without those that are behind
- * @param behind the number of entries that wait behind a dead, retrying or postponed entry of their group
+ * @param ready the number of ready entries that are not {@code behind}
+ * @param behind the number of ready entries that wait behind a dead, retrying or postponed entry of their group. Both numbers can be off by
+ *     the {@linkplain QueueAccount#error error} of the account, but their sum is exact
  * @param held the number of entries that open transactions or claims have taken or written
  * @param oldestMillis how long the oldest ready entry has waited; 0 if none is ready
  * @param oldestAtLeast whether that entry may be older, because it was written before the leader's host started
  * @param in the entries written per second
  * @param out the entries per second that have left the space; an entry that returns has not left
  * @param failures the failed attempts per second
- * @param leftMillis the time until no entry is ready or held, at the rate at which the backlog is shrinking
+ * @param leftMillis the time until no entry is ready or held, at the rate at which these entries are becoming fewer
  * @param returns the most times that one entry has come back
- * @param consumers the processes that take these entries; null if unknown
+ * @param consumers the processes that take these entries
  * @param finding the cause in coarser words: {@code paused}, {@code failing}, {@code stuck}, {@code growing}, {@code blocked},
  *     {@code returning} or {@code dead}; empty if the class has no problem
  * @param cause the {@linkplain Finding#cause cause} of the class's problem, or empty
@@ -36,10 +46,9 @@ import org.jspecify.annotations.Nullable;
  * @param pausedClass the name of the class or superclass that is paused, or empty
  * @param limit the lowest limit of the class and its superclasses, such as {@code 5/s}, or empty
  * @param limitedClass the name of the class or superclass that has this limit, or empty
- * @param blockedGroups the number of groups in which entries wait behind a dead one
+ * @param blockedGroups the number of groups in which entries wait behind a dead one; a lower bound unless the account is exact
  * @param chart the number of ready entries in steps of about ten seconds, for up to five minutes, ending now
  * @param sources where the entries come from
- * @param totals null if unknown
  */
 public record QueueSummary(
         String name,
@@ -56,7 +65,7 @@ public record QueueSummary(
         double failures,
         long leftMillis,
         int returns,
-        @Nullable List<HoldingClient> consumers,
+        List<HoldingClient> consumers,
         String finding,
         String cause,
         String troubled,
@@ -67,84 +76,115 @@ public record QueueSummary(
         int blockedGroups,
         List<Long> chart,
         List<Source> sources,
-        @Nullable Totals totals,
+        Totals totals,
         QueueAccount account) {
     static final int UNKNOWN = -1;
 
     private static final String GROWING = "growing";
 
-    /** A chart has equal steps, so it leaves out a sample that is too close to the present. */
-    private static final long CHART_GAP_MILLIS = 5_000;
+    /** The shortest period from which a rate follows. */
+    private static final long MIN_RATE_MILLIS = 500;
 
     /** Describes a class at one poll. The counts are those of the account, so that they agree with its problem. */
     static QueueSummary of(
-            ClassState state,
+            Answer.Accounts answer,
+            AccountFigures figures,
             QueueHistory history,
             List<HoldingClient> consumers,
-            AccountFigures figures,
             QueueAccount account,
-            @Nullable Finding problem,
-            long nowMillis) {
-        boolean hasQueues = !state.queues().isEmpty();
-        boolean hasFlows = !state.flows().isEmpty();
-        long behind = count(figures, part -> part.isBehind() && !part.isBacklog());
+            @Nullable Finding problem) {
+        AccountFigures.Sizes sizes = figures.sizes();
+        QueueActivity activity = figures.activity();
+        Recent recent = activity.recent();
+        long behind = Math.min(sizes.ready(), count(figures, part -> part.isBehind() && !part.isBacklog()));
         boolean isHeldUp = behind + count(figures, part -> part.state() == State.PAUSED) > 0;
         String finding = problem == null
                 ? ""
                 : findingOf(problem, count(figures, part -> part.isBehind() && part.state() == State.DEAD));
+        boolean isAgeUnknown = sizes.ready() > 0 && history.readySinceMillis() == 0;
+        long readySinceMillis = isAgeUnknown ? answer.hostMillis() : history.readySinceMillis();
+        boolean isLimited = figures.limit().claims() > 0;
         return new QueueSummary(
                 account.name(),
-                state.className(),
-                figures.sizes().ready() - behind,
+                figures.className(),
+                sizes.ready() - behind,
                 behind,
-                figures.sizes().held(),
-                figures.sizes().delayed(),
-                figures.sizes().dead(),
-                hasQueues ? history.oldestMillis() : UNKNOWN,
-                !history.isOldestExact(),
-                history.in().orElse(UNKNOWN),
-                history.out().orElse(UNKNOWN),
-                hasFlows ? history.failures().orElse(UNKNOWN) : UNKNOWN,
-                isHeldUp || finding.equals(GROWING)
-                        ? UNKNOWN
-                        : history.leftMillis(state).orElse(UNKNOWN),
-                hasQueues ? state.returning().count() : UNKNOWN,
-                hasQueues ? consumers : null,
+                sizes.held(),
+                sizes.delayed(),
+                sizes.dead(),
+                sizes.ready() == 0 ? 0 : Math.max(0, answer.nowMillis() - readySinceMillis),
+                isAgeUnknown,
+                rate(recent.written(), recent),
+                rate(recent.gone(), recent),
+                rate(recent.failed(), recent),
+                isHeldUp || finding.equals(GROWING) ? UNKNOWN : leftMillis(sizes.ready() + sizes.held(), recent),
+                activity.returns(),
+                consumers,
                 finding,
                 problem == null ? "" : problem.cause(),
                 problem == null ? "" : problem.state(),
-                state.isData(),
-                state.pausedClass(),
-                state.limit().claims() == 0 ? "" : ClaimLimit.of(state.limit()).toString(),
-                state.limit().className(),
-                state.blockedGroups(),
-                chartOf(state, nowMillis),
-                history.sources(),
-                hasFlows ? history.totals() : null,
+                activity.totals().taken() == 0
+                        && activity.clients().isEmpty()
+                        && figures.refusal().isEmpty()
+                        && figures.pausedClass().isEmpty()
+                        && !isLimited,
+                figures.pausedClass(),
+                isLimited ? ClaimLimit.of(figures.limit()).toString() : "",
+                figures.limit().className(),
+                activity.blockedGroups(),
+                activity.chart(),
+                sources(recent),
+                history.totals(),
                 account);
     }
 
+    /** Returns the exact number of ready entries, as a count of the class gives it. */
+    public long allReady() {
+        return ready + behind;
+    }
+
     private static long count(AccountFigures figures, Predicate<Part> condition) {
-        return figures.parts().stream().filter(condition).mapToLong(Part::count).sum();
+        return Estimate.of(figures.parts().stream().filter(condition)).count();
+    }
+
+    private static double rate(long count, Recent recent) {
+        return recent.millis() < MIN_RATE_MILLIS ? UNKNOWN : count * 1e3 / recent.millis();
+    }
+
+    private static long leftMillis(long entries, Recent recent) {
+        double perSecond = rate(recent.drained(), recent);
+        return entries == 0 ? 0 : perSecond > 0 ? Math.max(1, Math.round(entries * 1e3 / perSecond)) : UNKNOWN;
+    }
+
+    /** Adds up the processes of each program. */
+    private static List<Source> sources(Recent recent) {
+        Map<Source, Long> counts =
+                recent.inflows().stream().collect(Collectors.toMap(QueueSummary::sourceOf, Inflow::count, Long::sum));
+        return counts.entrySet().stream()
+                .map(each -> new Source(each.getKey().name, each.getKey().program, rate(each.getValue(), recent)))
+                .sorted(Comparator.comparing(Source::name))
+                .toList();
+    }
+
+    private static Source sourceOf(Inflow inflow) {
+        if (!inflow.className().isEmpty()) {
+            return new Source(inflow.className(), false, 0);
+        }
+        String program =
+                JobInspector.shown(ClientName.Parsed.parse(inflow.name()).shownProgram());
+        return new Source(inflow.client() == Story.TASK ? "tasks" : program, true, 0);
     }
 
     private static String findingOf(Finding problem, long behindDead) {
         return switch (QueueCause.valueOf(problem.cause().toUpperCase(Locale.ROOT))) {
             case RELEASE, FAILING -> "failing";
-            case UNWANTED, STALLED -> "stuck";
+            case UNWANTED, REFUSED, STALLED -> "stuck";
             case PAUSED -> "paused";
             case FLOOD, LIMIT, BUSY -> GROWING;
             case POISON, BACKOFF -> "returning";
             case DEAD -> behindDead > 0 ? "blocked" : "dead";
             case FULL -> "";
         };
-    }
-
-    private static List<Long> chartOf(ClassState state, long nowMillis) {
-        return state.samples(nowMillis).stream()
-                .filter(sample -> sample.atMillis() == nowMillis || nowMillis - sample.atMillis() >= CHART_GAP_MILLIS)
-                .map(FlowFigures.Sample::ready)
-                .toList();
     }
 
     /**

@@ -46,7 +46,7 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
     String evidence(Part part, boolean isQuoted) {
         if (part.isBehind()) {
             String group = part.key().shown() == null ? "the largest group" : key(Words.value(part.key()));
-            return count(part.count(), "entry waits", "entries wait") + " behind " + Words.of(part.state())
+            return Estimate.of(part).with("entry waits", "entries wait") + " behind " + Words.of(part.state())
                     + " entries, such as those of " + group + " behind #" + part.entry() + ".";
         }
         return switch (part.state()) {
@@ -59,14 +59,18 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
             case DEAD -> (reasonOf(part, isQuoted) + skippedWrites()).strip();
             case PAUSED -> "The class " + Texts.cleaned(figures.pausedClass(), Words.LONG) + " is paused.";
             case LIMITED -> ("The class is limited to " + limit() + ". " + rates()).strip();
-            case BUSY -> ("The consumers are busy. " + rates()).strip();
-            case UNWANTED -> lastConsumer(part.consumer());
+            case BUSY -> figures.refusal().isEmpty() ? ("The consumers are busy. " + rates()).strip() : refusal();
+            case UNWANTED -> lastConsumer(part);
             case DATA -> "Nobody is expected to take these entries.";
         };
     }
 
     String key(String value) {
         return "the " + Texts.cleaned(figures.keys().field(), Words.SHORT) + " " + value;
+    }
+
+    String refusal() {
+        return "The space answers their claims with " + Words.quoted(figures.refusal(), 2 * Words.LONG) + ".";
     }
 
     String rates() {
@@ -94,19 +98,23 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
         if (most == null) {
             return "";
         }
-        boolean isOnly = most.count() >= part.count();
-        if (isQuoted && Words.isShort(most.text())) {
-            return isOnly ? "" : "This is the most frequent reason, that of " + Words.entries(most.count()) + ".";
+        boolean isOnly = most.error() == 0 && most.count() >= part.count();
+        boolean isKnown = isQuoted && Words.isShort(most.text());
+        String entries = Estimate.rounded(most.count(), most.error()).with("entry", "entries");
+        String text = (most.isVerbatim() ? "" : "like ") + Words.quoted(most.text(), Words.LONG);
+        if (isKnown) {
+            return isOnly ? "" : "This is the most frequent reason, that of " + entries + ".";
         }
-        return (isOnly
-                        ? "The reason is "
-                        : "The most frequent reason, that of " + Words.entries(most.count()) + ", is ")
-                + Words.quoted(most.text(), Words.LONG) + ".";
+        return (isOnly ? "The reason is " : "The most frequent reason, that of " + entries + ", is ") + text + ".";
     }
 
-    private String lastConsumer(AccountFigures.Consumer last) {
+    private String lastConsumer(Part part) {
+        AccountFigures.Consumer last = part.consumer();
         if (last.leftMillis() != 0) {
-            return "The last consumer of these entries was " + Words.client(last) + ", which left "
+            String conditions = part.isMixed() ? Words.conditions(last) : "";
+            return "The last consumer of " + (part.isMixed() ? "some of " : "") + "these entries was "
+                    + Words.client(last) + ", which stopped asking"
+                    + (conditions.isEmpty() ? " " : " for " + conditions + " ")
                     + time(since(last.leftMillis())) + " ago.";
         }
         return figures.consumers().stream().anyMatch(each -> each.leftMillis() == 0)

@@ -4,12 +4,13 @@ import static org.gridspace.common.QuantityFormat.count;
 import static org.gridspace.common.QuantityFormat.time;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.gridspace.admin.field.RowFields;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.bookkeeping.ScheduledTime;
@@ -36,19 +37,29 @@ public record ScheduleSummary(String name, String times, long dueMillis, long le
     private static final int MAX_TEXT = 200;
     private static final int MAX_ALERTS = 3;
 
-    /** Returns up to 256 schedules by name. */
+    /** Returns all schedules by name. */
     public static CompletableFuture<List<ScheduleSummary>> read(SpaceClient space, long timeOfDayMillis) {
-        var all = new Question.Browse(
-                new Filter(ScheduledTime.class.getName(), List.of()), 0, false, Question.MOST_LINES);
-        return space.queries().look(all, Answer.Page.class).thenCompose(page -> {
-            var each =
-                    page.rows().stream().map(row -> whole(space.queries(), row)).toList();
+        return rowsAfter(space.queries(), 0, new ArrayList<>()).thenCompose(rows -> {
+            var each = rows.stream().map(row -> whole(space.queries(), row)).toList();
             return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
                     .thenApply(done -> each.stream()
                             .map(entry -> of(entry.join(), timeOfDayMillis))
-                            .sorted(Comparator.comparing(ScheduleSummary::name))
-                            .toList());
+                            .collect(Collectors.toMap(
+                                    ScheduleSummary::name, one -> one, (_, newer) -> newer, TreeMap::new)))
+                    .thenApply(byName ->
+                            List.copyOf(byName.values())); // a schedule that has just fired can be on two pages
         });
+    }
+
+    private static CompletableFuture<List<Row>> rowsAfter(SpaceQueries space, long entry, List<Row> rows) {
+        var all = new Filter(ScheduledTime.class.getName(), List.of());
+        return space.look(new Question.Browse(all, entry, false, Question.MOST_LINES), Answer.Page.class)
+                .thenCompose(page -> {
+                    rows.addAll(page.rows());
+                    return page.end()
+                            ? CompletableFuture.completedFuture(rows)
+                            : rowsAfter(space, page.reached(), rows);
+                });
     }
 
     /** A list cuts long values off, so such an entry is read again. */

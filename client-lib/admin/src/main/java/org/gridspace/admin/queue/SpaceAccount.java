@@ -2,9 +2,10 @@ package org.gridspace.admin.queue;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -16,17 +17,20 @@ import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 
 /**
  * The accounts of a space's queues, and the problems that follow from them. Immutable.
  *
- * @param queues the user's classes, with the most entries first
+ * @param queues all of the user's classes. Those with a problem are first, so that no limit on a list hides them, and then the largest
  * @param problems at most one for each class and one for a full space, most important first
  */
 public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
     /** The size below which a class cannot be what has filled a disk. */
     private static final long NEGLIGIBLE_BYTES = 256 << 10;
+
+    private static final Comparator<AccountFigures> LARGEST_FIRST = Comparator.comparingLong(
+                    (AccountFigures each) -> -each.sizes().entries())
+            .thenComparing(AccountFigures::className);
 
     /** Copies the lists. */
     public SpaceAccount {
@@ -36,9 +40,7 @@ public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
 
     /** Asks a space for its account, which needs the right {@code read}. */
     public static CompletableFuture<SpaceAccount> read(SpaceClient space) {
-        return space.queries()
-                .look(new Question.Accounts(), Answer.Accounts.class)
-                .thenApply(answer -> of(space.address().name(), answer));
+        return space.queries().accounts().thenApply(answer -> of(space.address().name(), answer));
     }
 
     /** Applies the rule to the answer of the space with the given name. */
@@ -47,7 +49,8 @@ public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
                 namesOf(answer.classes().stream().map(AccountFigures::className).toList());
         List<QueueAccount> queues = new ArrayList<>();
         List<Map.Entry<QueueCause, Finding>> problems = new ArrayList<>();
-        for (AccountFigures figures : answer.classes()) {
+        for (AccountFigures figures :
+                answer.classes().stream().sorted(LARGEST_FIRST).toList()) {
             var queue = new QueueView(space, names.apply(figures.className()), figures, answer.nowMillis());
             queues.add(QueueAccount.of(queue));
             List<Symptom> symptoms = QueueRule.symptoms(queue, answer.shortage().refusesResults());
@@ -59,8 +62,10 @@ public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
             problems.add(Map.entry(QueueCause.FULL, full(space, names.apply(answer.largestClass()), answer)));
         }
         problems.sort(Map.Entry.comparingByKey());
-        return new SpaceAccount(
-                queues, problems.stream().map(Map.Entry::getValue).toList());
+        List<Finding> findings = problems.stream().map(Map.Entry::getValue).toList();
+        Set<String> troubled = findings.stream().map(Finding::className).collect(Collectors.toSet());
+        queues.sort(Comparator.comparing(queue -> !troubled.contains(queue.className())));
+        return new SpaceAccount(queues, findings);
     }
 
     /** Returns a function that shortens a class name to its simple name, unless another of the classes has the same. */
@@ -95,11 +100,10 @@ public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
                 .onPage(className.isEmpty() ? "" : "queue/" + className);
     }
 
-    /** Returns the problem of a class's queue, which is never that of a full space. */
-    public Optional<Finding> problemOf(String className) {
+    /** Returns the problem of each class's queue, which is never that of a full space. */
+    Map<String, Finding> problemsByClass() {
         return problems.stream()
-                .filter(each ->
-                        each.className().equals(className) && !each.cause().equals(QueueCause.FULL.word()))
-                .findFirst();
+                .filter(each -> !each.cause().equals(QueueCause.FULL.word()))
+                .collect(Collectors.toMap(Finding::className, each -> each));
     }
 }

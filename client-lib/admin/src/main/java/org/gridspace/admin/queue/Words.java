@@ -5,7 +5,6 @@ import java.util.stream.Collectors;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
-import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
@@ -31,10 +30,6 @@ final class Words {
     /** Returns whether a title shows the whole text. */
     static boolean isShort(String text) {
         return text.length() <= SHORT;
-    }
-
-    static String entries(long count) {
-        return QuantityFormat.count(count, "entry", "entries");
     }
 
     static String value(FieldPreview cell) {

@@ -4,18 +4,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.job.JobSummary;
 import org.gridspace.admin.job.TaskWaitAnalyzer;
 import org.gridspace.admin.session.HoldingClient;
 import org.gridspace.admin.wait.BlockedRequestSummary;
 import org.gridspace.admin.wait.TransactionSummary;
+import org.gridspace.client.RequestRefused;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.common.QuantityFormat;
+import org.gridspace.common.StackTraces;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.wire.WireLimits;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the alerts that describe the current problems of a space. Replicas with the same problem share one alert. */
 public final class SpaceAlerts {
@@ -38,6 +43,18 @@ public final class SpaceAlerts {
                 Finding.BAD,
                 "The space " + space + " is not responding" + (millis < 1000 ? "." : " (for " + length + ")."),
                 "Start its host, or a majority of its replicas. Waiting clients will continue when the space is back.");
+    }
+
+    /** Describes a failed poll if the space has refused it, as a host of an earlier release does. */
+    static Optional<Finding> refused(String space, @Nullable Throwable failure) {
+        return Stream.ofNullable(failure)
+                .flatMap(each -> StackTraces.causes(each).stream())
+                .filter(RequestRefused.class::isInstance)
+                .findFirst()
+                .map(refusal -> Finding.of(
+                        Finding.BAD,
+                        "Cannot inspect the space " + space + ".",
+                        "The query was refused: " + refusal.getMessage() + "."));
     }
 
     static Finding slow(String space, long ageMillis) {
@@ -65,9 +82,11 @@ public final class SpaceAlerts {
         room.forEach(alert -> alerts.add(alert.withCause(Finding.FILLING)));
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
         alerts.addAll(orphans(transactions));
-        waits.stream()
+        List<BlockedRequestSummary> stuck = waits.stream()
                 .filter(line -> line.level().equals(Finding.BAD))
                 .filter(line -> line.sinceMillis() < 0 || line.sinceMillis() >= LONG_WAIT_MILLIS)
+                .toList();
+        stuck.stream()
                 .limit(MAX_WAIT_ALERTS)
                 .forEach(line -> alerts.add(Finding.of(
                                 Finding.WARN,
@@ -75,6 +94,11 @@ public final class SpaceAlerts {
                                 line.who() + waited(line) + " for a match"
                                         + (line.leftMillis() < 0 ? " and has no timeout." : "."))
                         .onPage("waits/" + line.number())));
+        if (stuck.size() > MAX_WAIT_ALERTS) {
+            String more = QuantityFormat.count(stuck.size() - MAX_WAIT_ALERTS, "more request", "more requests");
+            alerts.add(Finding.of(Finding.WARN, more + " cannot be served.", "See the list of waits.")
+                    .onPage("waits/" + stuck.get(MAX_WAIT_ALERTS).number()));
+        }
         alerts.sort(Comparator.comparingInt(alert -> Finding.rank(alert.level())));
         return alerts;
     }

@@ -71,7 +71,7 @@ public final class SpacePoller implements AutoCloseable {
     private final OperationCounter counter = new OperationCounter();
     private final OperationRateMeter rateMeter = new OperationRateMeter();
     private final JobInspector inspector = new JobInspector(names);
-    private final QueueMonitor queues = new QueueMonitor(names, counter);
+    private final QueueMonitor queues = new QueueMonitor(names);
     private long startedNanos;
     private long lookedUpAt;
     private int round;
@@ -353,7 +353,8 @@ public final class SpacePoller implements AutoCloseable {
         PolicyDenied denial = denial();
         List<Finding> alerts = List.of(
                 denial == null
-                        ? SpaceAlerts.unreachable(name, now - unreachableSince, last != null)
+                        ? SpaceAlerts.refused(name, failure)
+                                .orElse(SpaceAlerts.unreachable(name, now - unreachableSince, last != null))
                         : SpaceAlerts.denied(name, denial));
         otherAlerts = alerts;
         jobs = denial == null ? jobs : null;
@@ -395,9 +396,9 @@ public final class SpacePoller implements AutoCloseable {
         var problems =
                 new ArrayList<>(SpaceAlerts.of(name, figures, replicas, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
-        QueueMonitor.Result queued = queues.update(space, figures, types);
+        QueueMonitor.Result queued = queues.update(space, figures);
         problems.addAll(queues.asideAlerts(queued.queues()));
-        queued.alerts().forEach(each -> problems.add(each.withCommandOptions(spaceDirectory.commandOptions())));
+        queued.problems().forEach(each -> problems.add(each.withCommandOptions(spaceDirectory.commandOptions())));
         long lagMillis = get(SpaceTimeLag.readMillis(space));
         long timeOfDay = figures.nowMillis() + lagMillis;
         List<ScheduleSummary> schedules = get(ScheduleSummary.read(space, timeOfDay));

@@ -136,7 +136,7 @@ final class TimelineReader {
     }
 
     private static long termMillis(RemoteSpace space) {
-        return ask(space, new Question.Queues(), Answer.Queues.class).sinceMillis();
+        return ask(space, new Question.Term(), Answer.Time.class).nowMillis();
     }
 
     private static <A extends Answer> A ask(RemoteSpace space, Question question, Class<A> answer) {

@@ -5,122 +5,90 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.ClientNameCache;
-import org.gridspace.entry.EntryType;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Consumer;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FieldPreview;
-import org.gridspace.insight.FlowFigures;
-import org.gridspace.insight.QueueFigures;
+import org.gridspace.insight.QueueActivity;
 import org.gridspace.insight.Trend;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests rates and trends on the figures that a host reports for a queue that follows a script, with a clock of its own. */
+/** Tests trends and totals on the figures that a host reports for a queue that follows a script, with a clock of its own. */
 class QueueMonitorTest {
     private static final long START = 1_000_000;
-    private static final Map<Integer, EntryType> TYPES =
-            Map.of(1, new EntryType(List.of(new EntryType.Level("shop.Order", List.of()))));
 
-    private final OperationCounter counter = new OperationCounter();
-    private final QueueMonitor monitor = new QueueMonitor(new ClientNameCache(), counter);
+    private final QueueMonitor monitor = new QueueMonitor(new ClientNameCache());
     private List<Answer.Throttle> throttles = List.of();
-    private final List<FlowFigures.Sample> samples = new ArrayList<>();
+    private final List<Trend.Sample> samples = new ArrayList<>();
     private List<Finding> findings = List.of();
     private final List<Boolean> alerted = new ArrayList<>();
-    private FlowFigures.BlockedGroups blocked = FlowFigures.BlockedGroups.NONE;
     private long term = 900_000;
     private long readySince;
     private long shortestAlertedWait = Long.MAX_VALUE;
     private long held;
-    private long dead;
     private long failed;
     private int slots;
-    private boolean isReported = true;
 
-    private QueueSummary poll(long second, long written, long ready, long delayed) {
+    private QueueSummary poll(long second, long written, long ready) {
         long now = START + second * 1_000;
-        long absent = held + delayed + dead;
-        var type = new Answer.TypeFigures(1, ready + absent, absent, 0, written, 9 * second, 0, delayed, dead);
-        var figures = new Answer.Figures(now, 1, written, 0, 0, 0, 0, 0, 0, 0, 0, List.of(type));
-        var none = QueueFigures.Failure.NONE;
-        var queue = new QueueFigures(1, ready == 0 ? 0 : 7, readySince, now, 0, List.of(4L), none, none);
-        var flow = new FlowFigures(
-                1,
-                0,
-                failed,
-                dead,
-                List.of(),
-                slots,
-                false,
-                FlowFigures.Failures.NONE,
-                FlowFigures.Failures.NONE,
-                blocked,
-                samples);
-        var state = new ClassState("shop.Order", List.of(type), List.of(queue), List.of(flow), throttles);
-        counter.update(figures, "");
         QueueMonitor.Result result = monitor.update(
                 "shop",
-                new QueueMonitor.Poll(
-                        figures,
-                        new Answer.Queues(term, isReported ? List.of(queue) : List.of()),
-                        new Answer.Flows(term, isReported ? List.of(flow) : List.of(), throttles),
-                        new Answer.Accounts(
-                                now,
-                                isReported ? List.of(account(state, now)) : List.of(),
-                                Answer.Shortage.NONE,
-                                "",
-                                0),
-                        TYPES));
-        findings = List.copyOf(result.alerts());
+                new Answer.Accounts(
+                        now, term, term, List.of(account(now, written, ready)), 0, Answer.Shortage.NONE, "", 0));
+        findings = result.problems();
         return result.queues().get(0);
     }
 
     /** Returns the account of a queue whose consumers want all entries. */
-    private AccountFigures account(ClassState state, long now) {
+    private AccountFigures account(long now, long written, long ready) {
         long since = readySince == 0 ? term : readySince;
-        State ofReady = state.pausedClass().isEmpty() ? State.BUSY : State.PAUSED;
         List<Part> parts = Stream.of(
-                        new Part(State.RUNNING, false, held, now, 0, FieldPreview.NULL, Consumer.NONE),
-                        new Part(State.DEAD, false, dead, now, 5, FieldPreview.NULL, Consumer.NONE),
-                        new Part(State.DEAD, true, blocked.entries(), since, 5, FieldPreview.NULL, Consumer.NONE),
-                        new Part(
-                                ofReady,
-                                false,
-                                state.ready() - blocked.entries(),
-                                since,
-                                7,
-                                FieldPreview.NULL,
-                                Consumer.NONE))
+                        new Part(State.RUNNING, false, held, 0, now, 0, FieldPreview.NULL, Consumer.NONE, false),
+                        new Part(State.BUSY, false, ready, 0, since, 7, FieldPreview.NULL, Consumer.NONE, false))
                 .filter(part -> part.count() > 0)
                 .toList();
-        Trend trend = Trend.of(state.samples(now), state.ready() == 0 ? 0 : now - since, 0, 0);
+        List<Trend.Sample> series = Stream.concat(
+                        samples.stream().filter(sample -> sample.atMillis() < now),
+                        Stream.of(new Trend.Sample(now, ready, held, ready + held, written)))
+                .toList();
         return new AccountFigures(
-                state.className(),
+                "shop.Order",
                 0,
-                state.countsOnly(now).sizes(),
-                true,
+                new AccountFigures.Sizes(ready, held, 0, 0),
+                0,
                 parts,
                 List.of(),
                 AccountFigures.Keys.NONE,
                 List.of(),
+                0,
+                "",
                 slots,
-                state.pausedClass(),
-                state.limit(),
-                trend,
+                "",
+                Answer.Throttle.lowestLimit(throttles),
+                Trend.of(series, ready == 0 ? 0 : now - since, 0, 0),
                 AccountFigures.Attempts.NONE,
-                0);
+                0,
+                new QueueActivity(
+                        ready == 0 ? 0 : 7,
+                        readySince,
+                        0,
+                        List.of(),
+                        0,
+                        0,
+                        new QueueActivity.Totals(written, 0, 0, failed, 0),
+                        new QueueActivity.Recent(0, 0, 0, 0, 0, List.of()),
+                        List.of()));
     }
 
     /** Runs a queue with the given arrivals in each second, and returns the findings of the seconds that are watched. */
@@ -142,11 +110,11 @@ class QueueMonitorTest {
             readySince = ready.isEmpty() ? 0 : ready.peek();
             if (second % 10 == 7) {
                 long size = ready.size();
-                samples.add(new FlowFigures.Sample(START + second * 1_000L, size, held, size + held, written + held));
+                samples.add(new Trend.Sample(START + second * 1_000L, size, held, size + held, written + held));
                 samples.subList(0, Math.max(0, samples.size() - 30)).clear();
             }
             if (second >= watchedFrom) {
-                poll(second, written + held, ready.size(), 0);
+                poll(second, written + held, ready.size());
                 all.addAll(findings);
                 alerted.add(!findings.isEmpty());
                 if (!findings.isEmpty()) {
@@ -258,78 +226,21 @@ class QueueMonitorTest {
     }
 
     @Test
-    void backlog_thatShrinks_hasRatesAndAnEnd() {
-        assertThat(poll(0, 1_000, 1_000, 0).in()).isEqualTo(-1);
-        assertThat(poll(5, 1_050, 900, 0))
-                .extracting(QueueSummary::in, QueueSummary::out, QueueSummary::leftMillis)
-                .containsExactly(10.0, 30.0, 45_000L);
-    }
-
-    @Test
-    void backlog_partlyBehindADeadEntry_hasNoEnd() {
-        dead = 1;
-        blocked = new FlowFigures.BlockedGroups(1, 3, 5, 3, 0, FieldPreview.NULL, "no street");
-        poll(0, 101, 100, 0);
-
-        assertThat(poll(5, 101, 50, 0))
-                .extracting(QueueSummary::out, QueueSummary::leftMillis)
-                .containsExactly(10.0, -1L);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"40, 10, -1", "0, 50, 5000"})
-    void backlog_ofAPausedClass_endsOnlyIfAllOfItIsHeld(long ready, long held, long leftMillis) {
-        poll(0, 100, 100, 0);
-        throttles = List.of(new Answer.Throttle("shop.Order", true, 0, 0));
-        this.held = held;
-
-        assertThat(poll(5, 100, ready, 0).leftMillis()).isEqualTo(leftMillis);
-    }
-
-    @Test
-    void entries_thatAreTakenButReturnOrAreDelayed_haveNotLeft() {
-        poll(0, 100, 100, 0);
-        assertThat(poll(5, 100, 60, 40))
-                .extracting(QueueSummary::out, QueueSummary::leftMillis)
-                .containsExactly(0.0, -1L);
-    }
-
-    @Test
-    void deaths_andTheRemovalOfDeadEntries_doNotDrainAQueue() {
-        poll(0, 100, 100, 0);
-        dead = 40;
-        failed = 200;
-        assertThat(poll(10, 100, 60, 0))
-                .extracting(QueueSummary::failures, QueueSummary::leftMillis)
-                .containsExactly(20.0, -1L);
-        dead = 0;
-        assertThat(poll(20, 100, 60, 0).leftMillis()).isEqualTo(-1);
-    }
-
-    @Test
     void totals_whenAnotherLeaderReportsOtherCounts_doNotJump() {
-        poll(0, 0, 0, 0);
+        poll(0, 0, 0);
         failed = 5;
-        poll(1, 0, 0, 0);
+        poll(1, 0, 0);
         term++;
         failed = 900;
-        poll(2, 0, 0, 0);
+        poll(2, 0, 0);
         failed = 902;
 
-        assertThat(poll(3, 0, 0, 0).totals()).isEqualTo(new QueueSummary.Totals(0, 0, 7, 0));
-    }
-
-    @Test
-    void rates_tenSecondsAfterABurst_haveForgottenIt() {
-        poll(0, 0, 0, 0);
-        poll(1, 500, 500, 0);
-        assertThat(poll(10, 500, 500, 0).in()).isEqualTo(50);
-        assertThat(poll(11, 500, 500, 0).in()).isZero();
+        assertThat(poll(3, 0, 0).totals()).isEqualTo(new QueueSummary.Totals(0, 0, 7, 0));
     }
 
     @Test
     void age_ofAnEntryOlderThanTheLeader_isALowerBound() {
-        assertThat(poll(0, 1, 1, 0))
+        assertThat(poll(0, 1, 1))
                 .extracting(QueueSummary::oldestMillis, QueueSummary::oldestAtLeast)
                 .containsExactly(100_000L, true);
     }
@@ -337,28 +248,11 @@ class QueueMonitorTest {
     @Test
     void age_thatAnEarlierLeaderKnew_isKept() {
         readySince = 990_000;
-        assertThat(poll(0, 1, 1, 0).oldestMillis()).isEqualTo(10_000);
+        assertThat(poll(0, 1, 1).oldestMillis()).isEqualTo(10_000);
         readySince = 0;
         term = START + 1_000;
-        assertThat(poll(2, 1, 1, 0))
+        assertThat(poll(2, 1, 1))
                 .extracting(QueueSummary::oldestMillis, QueueSummary::oldestAtLeast)
                 .containsExactly(12_000L, false);
-    }
-
-    @Test
-    void class_beyondThoseThatTheSpaceReportsOn_hasOnlyCounts() {
-        isReported = false;
-        assertThat(poll(0, 5, 5, 0))
-                .extracting(
-                        QueueSummary::ready,
-                        QueueSummary::oldestMillis,
-                        QueueSummary::returns,
-                        QueueSummary::consumers,
-                        QueueSummary::totals)
-                .containsExactly(5L, -1L, -1, null, null);
-        assertThat(findings).isEmpty();
-        dead = 2;
-        assertThat(poll(1, 7, 5, 0).dead()).isEqualTo(2);
-        assertThat(findings).singleElement().asString().contains("dead");
     }
 }

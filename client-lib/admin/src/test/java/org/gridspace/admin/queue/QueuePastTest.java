@@ -17,12 +17,37 @@ class QueuePastTest {
     private final QueuePast past = new QueuePast();
 
     private static QueueSummary queue(String name, long waiting, double in) {
-        var share = new QueueAccount.Share("busy", "", waiting, 0, 0, "");
-        var account =
-                new QueueAccount(name, name, waiting, 0, true, List.of(share), List.of(), "", List.of(), List.of());
+        var share = new QueueAccount.Share("busy", "", waiting, 0, 0, 0, "");
+        var account = new QueueAccount(
+                name, name, waiting, 0, true, 0, List.of(share), List.of(), "", List.of(), List.of(), 0);
         return new QueueSummary(
-                name, name, waiting, 0, 0, 0, 0, 0, false, in, 0, 0, 0, 0, List.of(), "", "", "", false, "", "", "", 0,
-                List.of(), List.of(), null, account);
+                name,
+                name,
+                waiting,
+                0,
+                0,
+                0,
+                0,
+                0,
+                false,
+                in,
+                0,
+                0,
+                0,
+                0,
+                List.of(),
+                "",
+                "",
+                "",
+                false,
+                "",
+                "",
+                "",
+                0,
+                List.of(),
+                List.of(),
+                new QueueSummary.Totals(0, 0, 0, 0),
+                account);
     }
 
     private static List<Finding> problem(String cause) {

@@ -13,7 +13,7 @@ class SpaceAccountTest {
     }
 
     private static Finding of(Answer.Shortage shortage, long largestBytes) {
-        return SpaceAccount.of("shop", new Answer.Accounts(1, List.of(), shortage, "acme.Order", largestBytes))
+        return SpaceAccount.of("shop", new Answer.Accounts(1, 0, 0, List.of(), 0, shortage, "acme.Order", largestBytes))
                 .problems()
                 .get(0);
     }

@@ -1,6 +1,8 @@
 package org.gridspace.admin.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.gridspace.admin.ServedSpace;
@@ -23,6 +26,7 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
 import org.gridspace.client.Write;
 import org.gridspace.codec.EntryCodec;
+import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.AccountFigures;
@@ -99,12 +103,10 @@ class QueueAccountTest {
 
     /** Returns the account as it will be if nothing happens for some time. */
     private SpaceAccount after(Duration time) throws Exception {
-        Answer.Accounts now = sight.space()
-                .queries()
-                .look(new Question.Accounts(), Answer.Accounts.class)
-                .get();
+        Answer.Accounts now = sight.space().queries().accounts().get();
         SpaceAccount account = SpaceAccount.of(
-                "shop", new Answer.Accounts(now.nowMillis() + time.toMillis(), now.classes(), now.shortage(), "", 0));
+                "shop",
+                new Answer.Accounts(now.nowMillis() + time.toMillis(), 0, 0, now.classes(), 0, now.shortage(), "", 0));
         for (AccountFigures each : now.classes()) {
             AccountFigures.Sizes sizes = each.sizes();
             assertThat(each.parts().stream()
@@ -182,7 +184,7 @@ class QueueAccountTest {
             assertThat(account(Page.class).toString())
                     .contains("exact=true", "“no street”", "“no stock”", "“closed”", "due in 1 h 59 min", "tenant “t0”")
                     .contains("state = “NEW”, one at a time per tenant", "match the query of no consumer");
-            assertThat(account(Page.class).keys().get(0)).isEqualTo(new QueueAccount.Key("“t4”", 3));
+            assertThat(account(Page.class).keys().get(0)).isEqualTo(new QueueAccount.Key("“t4”", 3, 0));
             assertThat(sight.refresh().queues().get(0))
                     .extracting(QueueSummary::ready, QueueSummary::behind)
                     .containsExactly(7L, 6L);
@@ -224,6 +226,110 @@ class QueueAccountTest {
     }
 
     @Test
+    void entries_thatAProgramHasUpdatedById_areData() throws Exception {
+        writePages(12, i -> new Page("t" + i, "NEW"));
+        for (int i = 0; i < 7; i++) {
+            try (TypedTransaction update = space.begin(LONG)) {
+                Page old = update.space()
+                        .take(PAGES.where("tenant").is("t" + i), LONG)
+                        .orElseThrow();
+                update.space().write(new Page(old.tenant(), "PAID"), TypedSpace.FOREVER);
+                update.commit();
+            }
+        }
+        assertThat(statesOf(Page.class)).containsExactly("12 data");
+
+        remote.client().close();
+        await().until(() -> account(Page.class).consumers().stream().noneMatch(QueueAccount.Consumer::present));
+
+        assertThat(after(LONG).problems()).isEmpty();
+    }
+
+    @Test
+    void entries_thatATakerHasWrittenForItself_areNoUpdates() throws Exception {
+        writePages(1, _ -> new Page("ada", "NEW"));
+        space.take(NEW, LONG).orElseThrow();
+
+        writePages(5, _ -> new Page("ada", "NEW"));
+
+        assertThat(statesOf(Page.class)).containsExactly("5 busy");
+    }
+
+    @Test
+    void stages_thatHaveBothLeft_areNotCountedUnderOneQuery() throws Exception {
+        writePages(9, i -> new Page("ada", i < 5 ? "NEW" : "PAID"));
+        finishOneAndLeave(NEW);
+        finishOneAndLeave(PAGES.where("state").is("PAID"));
+
+        assertProblem("unwanted", "7 Page entries have had no consumer", "some of these", "state = “NEW”");
+    }
+
+    @Test
+    void keysAndReasons_ofThousandsOfEntries_areExact() throws Exception {
+        writePages(6_057, i -> new Page(i >= 10 && i % 100 == 0 && i <= 4_700 ? "small" : "big", "NEW"));
+        for (int i = 0; i < 10; i++) {
+            claim(NEW).retryIn(Duration.ofHours(1), i < 4 ? "no stock" : "no tax rate");
+        }
+        claim(NEW.atATime(2, "tenant")).commit(List.of());
+        space.pause(Page.class);
+
+        QueueAccount account = account(Page.class);
+
+        assertThat(account.exact()).isTrue();
+        assertThat(account.keys())
+                .containsExactly(new QueueAccount.Key("“big”", 5_999, 0), new QueueAccount.Key("“small”", 47, 0));
+        assertThat(account.reasons()).extracting(QueueAccount.Reason::count).containsExactly(6L, 4L);
+    }
+
+    @Test
+    void failures_ofOnePlaceWithDifferentMessages_areNotCalledEqual() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            claim(ORDERS)
+                    .reject("IOException: " + (i < 6 ? "503: unavailable" : "400: card is invalid")
+                            + ", at Pay.java:7");
+        }
+
+        assertProblem("failing", "503: unavailable", "6 of them failed like this");
+    }
+
+    @Test
+    void deadEntry_besideMoreClassesThanOnePage_isAProblemAndComesFirst() throws Exception {
+        claim(ORDERS).reject("no street");
+        byte[] fields = PackedFields.pack(new byte[0][]);
+        var queries = remote.client().queries();
+        var written = new ArrayList<CompletableFuture<Long>>();
+        for (int i = 0; i < 1_100; i++) {
+            var entry =
+                    new PackedEntry(new EntryType(List.of(new EntryType.Level("shop.Other" + i, List.of()))), fields);
+            IntStream.range(0, 11).forEach(_ -> written.add(queries.write(entry, Long.MAX_VALUE)));
+        }
+        written.forEach(CompletableFuture::join);
+
+        SpaceOverview seen = sight.refresh();
+
+        assertThat(seen.figures().entries()).isEqualTo(12_110);
+        assertThat(seen.queues())
+                .hasSize(1_101)
+                .first()
+                .extracting(QueueSummary::dead)
+                .isEqualTo(1L);
+        assertThat(seen.alerts()).singleElement().asString().contains("Order #1 is dead");
+    }
+
+    @Test
+    void query_ofThePreviousRelease_isRefusedAndTheSessionGoesOn() throws Exception {
+        Claim<Order> held = claim(ORDERS);
+
+        assertThatThrownBy(() -> remote.client()
+                        .queries()
+                        .look(new Question.Retired(), Answer.class)
+                        .get())
+                .hasMessageContaining("start it with the current jars");
+
+        held.commit(List.of());
+    }
+
+    @Test
     void program_withVeryManyQueries_wantsEveryEntry() throws Exception {
         writePages(80, i -> new Page("t" + i % 40, "NEW"));
         for (int i = 0; i < 40; i++) {
@@ -242,9 +348,11 @@ class QueueAccountTest {
 
         QueueAccount account = account(Page.class);
         assertThat(account.exact()).isFalse();
-        assertThat(statesOf(Page.class)).containsExactly("1 retrying", "59999 busy", "3 unwanted");
+        assertThat(statesOf(Page.class)).containsExactly("1 retrying", "60000 busy", "3 unwanted");
         assertThat(account.keys().get(0).value()).isEqualTo("“big”");
-        assertThat(account.keys().get(0).count()).isBetween(38_000L, 52_000L);
+        assertThat(account.keys().get(0).count())
+                .isCloseTo(44_999, within(account.keys().get(0).error()));
+        assertThat(account.keys().get(0).error()).isBetween(1L, 7_000L);
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.gridspace.admin.queue.ClaimLimit;
 import org.gridspace.admin.queue.QueueSummary;
 import org.gridspace.admin.queue.ScheduleSummary;
 import org.gridspace.admin.session.ConsolePermissions;
+import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.Claim;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
@@ -230,6 +231,17 @@ class QueueFlowTest {
         assertThat(sight.refresh().queues())
                 .extracting(QueueSummary::name)
                 .containsExactlyInAnyOrder(Order.class.getName(), Renamed.Order.class.getName());
+    }
+
+    @Test
+    void schedules_ofMoreThanOnePage_areAllListed() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            remote.client()
+                    .write(new ScheduledTime("job " + i, "every PT1H", 0), Long.MAX_VALUE)
+                    .get();
+        }
+
+        assertThat(sight.refresh().schedules()).hasSize(300);
     }
 
     @Test

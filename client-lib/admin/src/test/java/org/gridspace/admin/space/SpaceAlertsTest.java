@@ -3,9 +3,12 @@ package org.gridspace.admin.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.HoldingClient;
 import org.gridspace.admin.wait.TransactionSummary;
+import org.gridspace.client.RequestRefused;
 import org.junit.jupiter.api.Test;
 
 class SpaceAlertsTest {
@@ -25,5 +28,13 @@ class SpaceAlertsTest {
         assertThat(alerts).hasSize(2);
         assertThat(alerts.get(0).title()).startsWith("Shipping").endsWith("still hold Order #1 and further entries.");
         assertThat(alerts.get(1).title()).startsWith("Billing").endsWith("its transaction still holds Order #2.");
+    }
+
+    @Test
+    void poll_thatIsRefused_isNoOutage() {
+        var refusal = new ExecutionException(new RequestRefused("upgrade the hosts first"));
+
+        assertThat(SpaceAlerts.refused("shop", refusal)).get().asString().contains("upgrade the hosts first");
+        assertThat(SpaceAlerts.refused("shop", new TimeoutException())).isEmpty();
     }
 }

@@ -433,6 +433,15 @@ public final class SpaceUsage {
         return null;
     }
 
+    /** Records why a claim is refused before the log, so that inspection clients can tell. This changes no outcome. */
+    public void noteRefusal(Command command, String reason, long nowMillis) {
+        if (command instanceof Command.OfSession asked
+                && asked.request().asked() instanceof ClaimRequest.Claim claim
+                && types.node(claim.template().typeIdWithoutFlags()) instanceof TypeNode type) {
+            type.statistics().flow().refuse(reason, nowMillis);
+        }
+    }
+
     private boolean hasImmediateMatch(List<EncodedTemplate> templates, boolean takes) {
         return validator.refusalOfTemplates(templates) != null
                 || validator.patterns(templates).stream().anyMatch(pattern -> store.find(pattern, takes, null) >= 0);

@@ -2,6 +2,7 @@ package org.gridspace.server.service;
 
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ final class InspectionScheduler implements InspectionMetadata {
     private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final int MAX_PENDING_QUERIES = 1024;
+    private static final int PREVIOUS_RELEASE_TYPES = 1024;
 
     private final TimerScheduler timer;
     private final LongSupplier clock;
@@ -149,6 +151,27 @@ final class InspectionScheduler implements InspectionMetadata {
             runNextSlice();
         }
         return true;
+    }
+
+    /** Keeps as many types as a client of the previous release accepts. Its consumers ask for the figures when they start. */
+    static Answer.Figures withLargestTypes(Answer.Figures all) {
+        List<Answer.TypeFigures> largest = all.types().stream()
+                .sorted(Comparator.comparingLong(Answer.TypeFigures::entries).reversed())
+                .limit(PREVIOUS_RELEASE_TYPES)
+                .toList();
+        return new Answer.Figures(
+                all.nowMillis(),
+                all.sinceMillis(),
+                all.lastEntry(),
+                all.heapUsed(),
+                all.heapMost(),
+                all.diskFree(),
+                all.diskSize(),
+                all.clients(),
+                all.waits(),
+                all.transactions(),
+                all.locks(),
+                largest);
     }
 
     private static String reason(UncheckedIOException e) {

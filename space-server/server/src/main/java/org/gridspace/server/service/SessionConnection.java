@@ -288,6 +288,12 @@ public final class SessionConnection {
             } else {
                 replies.send(new Reply.Done(sequence));
             }
+        } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Retired) {
+            refuse(
+                    sequence,
+                    Refusal.BAD_REQUEST,
+                    "this process uses an earlier release of Gridspace than the space, and cannot read its queues;"
+                            + " start it with the current jars");
         } else if (request instanceof Request.Ask ask
                 && !service.inspect(
                         session,
@@ -303,7 +309,10 @@ public final class SessionConnection {
 
     private void sendAnswer(long sequence, Answer answer) {
         if (state == State.ATTACHED) {
-            replies.send(new Reply.Told(sequence, answer));
+            Answer fitted = obsoleteClient != null && answer instanceof Answer.Figures figures
+                    ? InspectionScheduler.withLargestTypes(figures)
+                    : answer;
+            replies.send(new Reply.Told(sequence, fitted));
         }
     }
 
@@ -362,6 +371,7 @@ public final class SessionConnection {
         } else if (refusal == null) {
             perform(sequence, command);
         } else {
+            service.usage().noteRefusal(command, refusal, service.nowMillis());
             refuse(sequence, Refusal.LIMIT, refusal);
         }
         List<Request> withdrawals = heldClaims.remove(sequence);

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.function.Supplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
@@ -29,6 +30,8 @@ import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -225,6 +228,20 @@ class BacklogServiceTest {
 
         assertThat(((Answer.Load) told.answer()).isRefused()).isEqualTo(isRefused);
         assertThat(disk.reads).isZero();
+    }
+
+    @Test
+    void claim_whoseEntriesDoNotFit_isAccountedForWithItsRefusal() throws Exception {
+        fill(type, 100);
+        var template = new EncodedTemplate(type, fields(7, SIZE));
+
+        ask(new ClaimRequest.Claim(
+                ++sequence, template, 0, new RetryPolicy(2, 1, 1), 1, 0, ClaimRequest.Claim.NO_GROUPS, 1));
+
+        var told = (Reply.Told) ask(new Request.Ask(++sequence, new Question.Accounts(0)));
+        AccountFigures account = ((Answer.Accounts) told.answer()).classes().getFirst();
+        assertThat(account.refusal()).contains("demo.Document.text");
+        assertThat(account.parts()).extracting(AccountFigures.Part::state).containsExactly(AccountFigures.State.BUSY);
     }
 
     @Test

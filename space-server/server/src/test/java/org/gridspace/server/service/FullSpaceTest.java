@@ -154,7 +154,7 @@ class FullSpaceTest {
         for (int percent = 76; percent >= 60; percent--) {
             heap.isFilled(percent / 100.0);
             var figures = (Answer.Figures) answerTo(new Question.Figures());
-            var accounts = (Answer.Accounts) answerTo(new Question.Accounts());
+            var accounts = (Answer.Accounts) answerTo(new Question.Accounts(0));
 
             assertThat(accounts.shortage().refusesWrites())
                     .as("full at %d %% of the heap", percent)
@@ -196,7 +196,7 @@ class FullSpaceTest {
     }
 
     private Answer.Accounts accounts() throws Exception {
-        return (Answer.Accounts) answerTo(new Question.Accounts());
+        return (Answer.Accounts) answerTo(new Question.Accounts(0));
     }
 
     private void assertShortage(boolean refusesResults, boolean isOfDisk, String state) throws Exception {

@@ -36,8 +36,10 @@ public enum Metric {
     SPACE_DISK_FREE_BYTES("Free space on the leader's disk.", "space"),
     SPACE_DISK_SIZE_BYTES("Size of the leader's disk.", "space"),
 
+    SPACE_OMITTED_CLASSES("Classes that have no metrics of their own, apart from their problems.", "space"),
     CLASS_ENTRIES("Entries of a class.", "space", "class", "state"),
     CLASS_ACCOUNT_ENTRIES("Entries of a class, by what they wait for.", "space", "class", "state"),
+    CLASS_ACCOUNT_ERROR_ENTRIES("The most by which the count of one state of a class can be off.", "space", "class"),
     CLASS_BYTES("Size of the fields of a class's entries.", "space", "class"),
     CLASS_PROBLEM("Is 1 while a class has a problem, or fills a space that is full.", "space", "class", "cause"),
     CLASS_OLDEST_READY_AGE_SECONDS("Time for which the oldest ready entry of a class has waited.", "space", "class"),

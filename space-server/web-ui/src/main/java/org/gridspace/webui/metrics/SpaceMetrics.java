@@ -6,7 +6,6 @@ import org.gridspace.admin.queue.OperationCounter;
 import org.gridspace.admin.queue.QueueAccount;
 import org.gridspace.admin.queue.QueueCause;
 import org.gridspace.admin.queue.QueueSummary;
-import org.gridspace.admin.session.HoldingClient;
 import org.gridspace.admin.space.SpaceOverview;
 import org.gridspace.insight.Answer;
 
@@ -36,7 +35,7 @@ final class SpaceMetrics {
         }
     }
 
-    /** Reports the problems of all classes, and the figures of the largest. Unknown figures are left out. */
+    /** Reports the problems of all classes, and the figures of the first. Unknown figures are left out. */
     static void reportQueues(Scrape scrape, String space, SpaceOverview overview) {
         List<QueueSummary> queues = overview.queues();
         queues.stream()
@@ -45,32 +44,31 @@ final class SpaceMetrics {
         overview.alerts().stream()
                 .filter(alert -> alert.cause().equals(QueueCause.FULL.word()))
                 .forEach(alert -> scrape.set(Metric.CLASS_PROBLEM, 1, space, alert.className(), alert.cause()));
+        scrape.set(Metric.SPACE_OMITTED_CLASSES, Math.max(0, queues.size() - MAX_CLASSES), space);
         for (QueueSummary queue : queues.subList(0, Math.min(queues.size(), MAX_CLASSES))) {
             String name = queue.className();
-            List<HoldingClient> consumers = queue.consumers();
             scrape.set(Metric.CLASS_ENTRIES, queue.ready(), space, name, "ready");
             scrape.set(Metric.CLASS_ENTRIES, queue.behind(), space, name, QueueAccount.BEHIND);
             scrape.set(Metric.CLASS_ENTRIES, queue.held(), space, name, "held");
             scrape.set(Metric.CLASS_ENTRIES, queue.delayed(), space, name, "delayed");
             scrape.set(Metric.CLASS_ENTRIES, queue.dead(), space, name, "dead");
+            scrape.set(Metric.CLASS_ACCOUNT_ERROR_ENTRIES, queue.account().error(), space, name);
             scrape.set(Metric.CLASS_BYTES, queue.account().bytes(), space, name);
             QueueAccount.STATES.forEach(state ->
                     scrape.set(Metric.CLASS_ACCOUNT_ENTRIES, queue.account().count(state), space, name, state));
-            setIfKnown(scrape, Metric.CLASS_OLDEST_READY_AGE_SECONDS, queue.oldestMillis() / 1e3, space, name);
+            scrape.set(Metric.CLASS_OLDEST_READY_AGE_SECONDS, queue.oldestMillis() / 1e3, space, name);
             setIfKnown(scrape, Metric.CLASS_ENTRIES_PER_SECOND, queue.in(), space, name, "in");
             setIfKnown(scrape, Metric.CLASS_ENTRIES_PER_SECOND, queue.out(), space, name, "out");
-            setIfKnown(scrape, Metric.CLASS_CONSUMERS, consumers == null ? -1 : consumers.size(), space, name);
+            scrape.set(Metric.CLASS_CONSUMERS, queue.consumers().size(), space, name);
             setIfKnown(scrape, Metric.CLASS_DRAIN_SECONDS, queue.leftMillis() / 1e3, space, name);
-            setIfKnown(scrape, Metric.CLASS_MOST_RETURNS, queue.returns(), space, name);
+            scrape.set(Metric.CLASS_MOST_RETURNS, queue.returns(), space, name);
             QueueSummary.Totals totals = queue.totals();
-            if (totals != null) {
-                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.written(), space, name, "written");
-                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.finished(), space, name, "finished");
-                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.failed(), space, name, "failed");
-                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.died(), space, name, "died");
-                scrape.set(Metric.CLASS_PAUSED, queue.pausedClass().isEmpty() ? 0 : 1, space, name);
-                scrape.set(Metric.CLASS_BLOCKED_GROUPS, queue.blockedGroups(), space, name);
-            }
+            scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.written(), space, name, "written");
+            scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.finished(), space, name, "finished");
+            scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.failed(), space, name, "failed");
+            scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.died(), space, name, "died");
+            scrape.set(Metric.CLASS_PAUSED, queue.pausedClass().isEmpty() ? 0 : 1, space, name);
+            scrape.set(Metric.CLASS_BLOCKED_GROUPS, queue.blockedGroups(), space, name);
         }
     }
 

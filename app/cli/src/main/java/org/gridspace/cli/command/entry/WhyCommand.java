@@ -141,7 +141,8 @@ public final class WhyCommand extends EntriesCommand {
         if (queue.blockedGroups() > 0) {
             printCleaned(
                     out(),
-                    start + " skip " + QuantityFormat.count(queue.blockedGroups(), "group", "groups")
+                    start + " skip " + (queue.account().error() == 0 ? "" : "at least ")
+                            + QuantityFormat.count(queue.blockedGroups(), "group", "groups")
                             + " whose entries wait behind a dead one; `gridspace dead` lists the dead entries.");
         }
         out().flush();

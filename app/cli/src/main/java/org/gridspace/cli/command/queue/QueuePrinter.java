@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.queue.Estimate;
 import org.gridspace.admin.queue.QueueAccount;
 import org.gridspace.admin.queue.QueueSummary;
 import org.gridspace.admin.space.SpaceOverview;
@@ -91,7 +92,7 @@ final class QueuePrinter {
         table.add(
                 space,
                 queue.name(),
-                Long.toString(queue.ready()),
+                Long.toString(queue.allReady()),
                 queue.data() ? "-" : SpaceSample.oldest(queue),
                 rate(queue.in()),
                 rate(queue.out()),
@@ -113,7 +114,9 @@ final class QueuePrinter {
     private static String stateOf(QueueSummary queue) {
         List<String> words = new ArrayList<>();
         for (QueueAccount.Share share : queue.account().states()) {
-            words.add((share.count() + " " + share.state() + " " + share.ahead()).strip());
+            words.add(((share.error() == 0 ? share.count() : new Estimate(share.count(), share.error())) + " "
+                            + share.state() + " " + share.ahead())
+                    .strip());
         }
         words.add(queue.pausedClass().isEmpty() || queue.account().count("paused") > 0 ? "" : "paused");
         words.add(queue.limit().isEmpty() ? "" : "limit " + queue.limit());

@@ -83,7 +83,7 @@ final class SpaceSample {
 
     static String consumers(QueueSummary queue) {
         List<HoldingClient> consumers = queue.consumers();
-        return consumers == null || consumers.isEmpty()
+        return consumers.isEmpty()
                 ? "-"
                 : QuantityFormat.names(
                         consumers.stream().map(HoldingClient::name).toList());

@@ -56,7 +56,7 @@ public final class StatsCommand extends LookupCommand {
         for (QueueSummary queue : queues) {
             table.add(
                     queue.className(),
-                    Long.toString(queue.ready()),
+                    Long.toString(queue.allReady()),
                     Long.toString(queue.held()),
                     SpaceSample.oldest(queue),
                     queue.out() < 0 ? "-" : Long.toString(Math.round(queue.out())),

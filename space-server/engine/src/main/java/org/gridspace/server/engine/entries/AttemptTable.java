@@ -203,6 +203,11 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
         return deaths.get(id);
     }
 
+    /** Returns the number of entries that have failed or are delayed or dead. */
+    public int size() {
+        return rows.size();
+    }
+
     /** Returns the entries that wait for a retry, in no particular order. */
     public LongSet retrying() {
         return LongSets.unmodifiable(retrying);

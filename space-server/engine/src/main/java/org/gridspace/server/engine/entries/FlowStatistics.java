@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import org.gridspace.insight.Story;
+import org.gridspace.vocabulary.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,14 +64,19 @@ public final class FlowStatistics {
     private long finished;
     private long failed;
     private long died;
+    private @Nullable Refusal refusal;
     private long skippedFor;
     private long skippedWrites;
+
+    /** The latest reason for which the space has refused a claim, and the times of the first and the latest refusal in a row. */
+    public record Refusal(String reason, long sinceMillis, long lastMillis) {}
 
     /** A type or a client, and the entries that it has written. */
     public static final class Source {
         private final long id;
         private final String name;
         private long count;
+        private long previousCount;
         private long lastMillis;
 
         private Source(long id, String name) {
@@ -86,8 +92,9 @@ public final class FlowStatistics {
             return name;
         }
 
-        public long count() {
-            return count;
+        /** Returns the entries since the last {@linkplain #beginPeriod period} began, or since the one before it. */
+        public long count(boolean withPreviousPeriod) {
+            return count + (withPreviousPeriod ? previousCount : 0);
         }
 
         public long lastMillis() {
@@ -119,6 +126,29 @@ public final class FlowStatistics {
         source.lastMillis = nowMillis;
     }
 
+    /** Begins a new period for the counts of the sources. */
+    public void beginPeriod() {
+        types.values().forEach(FlowStatistics::beginPeriod);
+        clients.values().forEach(FlowStatistics::beginPeriod);
+    }
+
+    private static void beginPeriod(Source source) {
+        source.previousCount = source.count;
+        source.count = 0;
+    }
+
+    /** Records that the space has refused a claim. */
+    public void refuse(String reason, long nowMillis) {
+        Refusal earlier = refusal(nowMillis);
+        String text = reason.substring(0, Math.min(reason.length(), RequestLimits.REASON_CHARS));
+        refusal = new Refusal(text, earlier == null ? nowMillis : earlier.sinceMillis, nowMillis);
+    }
+
+    /** Returns the refusal of the claims, unless they have stopped or an entry has been taken since. */
+    public @Nullable Refusal refusal(long nowMillis) {
+        return refusal != null && nowMillis - refusal.lastMillis < GAP_MILLIS ? refusal : null;
+    }
+
     /** Forgets the clients without a name, such as the writers that a restarted host has counted from its log. */
     public void forgetUnnamedClients() {
         clients.values().removeIf(source -> source.name.isEmpty() && source.id != Story.TASK);
@@ -144,6 +174,7 @@ public final class FlowStatistics {
             resumedMillis = nowMillis;
         }
         startedMillis = nowMillis;
+        refusal = null;
     }
 
     /** Returns when the consumers last started to work after a gap in which they were absent, held back, or only failed. */

@@ -186,11 +186,11 @@ final class GroupIndex {
                     && extend();
         }
         long group = groupOf(key);
-        return members.seek(group, NONE) && members.key() == group ? waitingFrom(members.value(), group, id) : null;
+        return members.seek(group, NONE) && members.key() == group ? waitingFrom(members.value(), group) : null;
     }
 
-    private GroupTable.Waiting waitingFrom(long firstPlace, long group, long blocker) {
-        return new GroupTable.Waiting(members.count(group, NONE, Long.MAX_VALUE), firstPlace, fieldOf(blocker));
+    private GroupTable.Waiting waitingFrom(long firstPlace, long group) {
+        return new GroupTable.Waiting(members.count(group, NONE, Long.MAX_VALUE), firstPlace);
     }
 
     /** Returns the entry that a ready match must wait for, or 0 if there is none. This does not extend the index. */

@@ -57,12 +57,8 @@ public final class GroupTable {
         }
     }
 
-    /**
-     * The ready entries of a blocked group.
-     *
-     * @param field the index of the group's field in the entry that blocks them
-     */
-    public record Waiting(int count, long firstPlace, int field) {}
+    /** The ready entries of a blocked group. */
+    public record Waiting(int count, long firstPlace) {}
 
     GroupTable(EntryStore store, IndexBudget budget) {
         this.store = store;

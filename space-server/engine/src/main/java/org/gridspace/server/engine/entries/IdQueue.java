@@ -22,6 +22,9 @@ public final class IdQueue {
     /** A stratum of a sample is at most this many times as wide as an equal part of its distance from the nearer end. */
     private static final long TAPER = 8;
 
+    /** The number of returned IDs per stratum up to which a sample visits them all to find their positions. */
+    private static final int MAX_VISITED = 64;
+
     private static final int OBJECT_BYTES = 56;
     private static final int RETURNED_SET_BYTES = 400;
     private static final int RETURNED_ID_BYTES = 32;
@@ -102,21 +105,35 @@ public final class IdQueue {
         int widest = Math.max(1, live < 2 * strata ? 1 : size / strata);
         for (int from = 0, width; from < size; from += width) {
             width = Math.max(1, Math.min(widest, (int) (Math.min(from, size - from) * TAPER / strata)));
-            long id = at(from + (int) Long.remainderUnsigned(HashCommon.murmurHash3(at(from)), width));
+            long id = at(from + (int) draw(at(from), width));
             if (present.test(id)) {
                 weights.put(id, width);
             }
         }
-        if (returned != null && returned.size() < 2 * strata) {
-            returned.forEach(id -> weights.put(id, 1));
+        if (returned != null && unevenlySampled(strata) == 0) {
+            long[] ids = returned.toLongArray();
+            int step = Math.max(1, ids.length / strata);
+            for (int from = 0; from < ids.length; from += step) {
+                int width = Math.min(step, ids.length - from);
+                weights.put(ids[from + (int) draw(ids[from], width)], width);
+            }
         } else if (returned != null) {
             long step = (returned.lastLong() - returned.firstLong()) / strata;
             for (int i = 0; i < strata; i++) {
-                long offset = i == 0 ? 0 : i * step + Long.remainderUnsigned(HashCommon.murmurHash3((long) i), step);
+                long offset = i == 0 ? 0 : i * step + draw(i, step);
                 weights.addTo(returned.tailSet(returned.firstLong() + offset).firstLong(), returned.size() / strata);
             }
         }
         return weights;
+    }
+
+    private static long draw(long seed, long bound) {
+        return Long.remainderUnsigned(HashCommon.murmurHash3(seed), bound);
+    }
+
+    /** Returns the number of IDs that {@link #sample} draws by value instead of position, which favors those after a gap. */
+    int unevenlySampled(int strata) {
+        return returned == null || returned.size() <= (long) MAX_VISITED * strata ? 0 : returned.size();
     }
 
     /** Returns the lowest present ID greater than {@code after}, or -1 if there is none. */

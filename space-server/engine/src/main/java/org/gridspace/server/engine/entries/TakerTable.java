@@ -3,6 +3,7 @@ package org.gridspace.server.engine.entries;
 import it.unimi.dsi.fastutil.ints.Int2ObjectLinkedOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -49,6 +50,11 @@ public final class TakerTable {
         private final boolean isKnown;
         private final long firstMillis;
         private long lastMillis;
+
+        /** The match that the session has written after it last asked, unless it has written several. */
+        private long updated;
+
+        private boolean hasWritten;
 
         private Query(Taker taker, GroupQuery asked, boolean isClaim, boolean isKnown, long nowMillis) {
             this.taker = taker;
@@ -97,6 +103,18 @@ public final class TakerTable {
             return lastMillis;
         }
 
+        /** Returns whether the session has taken a selected entry and written this single match, as an update by ID does. */
+        public boolean hasUpdated(long id) {
+            return id == updated;
+        }
+
+        /** Returns whether the query has no conditions. */
+        public boolean matchesAll() {
+            return Arrays.equals(
+                            pattern().fields(), pattern().withoutConditions().fields())
+                    && pattern().conditions().inTemplateOrder().isEmpty();
+        }
+
         /** Orders queries so that those which get the same entries in the same way are equal. */
         public int compareRequests(Query other) {
             int order = Boolean.compare(isClaim, other.isClaim);
@@ -122,7 +140,7 @@ public final class TakerTable {
             int groupField,
             int groupLimit,
             long nowMillis) {
-        long key = session << TYPE_BITS ^ pattern.type().id();
+        long key = keyOf(session, pattern.type());
         Taker taker = takers.getAndMoveToLast(key);
         if (taker == null) {
             taker = new Taker(session, names.apply(session));
@@ -134,7 +152,25 @@ public final class TakerTable {
                 latest.taker.queries.clear(); // the query refers to its taker
             }
         }
-        queryOf(taker, new GroupQuery(pattern, groupField, groupLimit), nowMillis).lastMillis = nowMillis;
+        Query query = queryOf(taker, new GroupQuery(pattern, groupField, groupLimit), nowMillis);
+        query.lastMillis = nowMillis;
+        query.hasWritten = false;
+    }
+
+    /** Records that a session has written an entry, for {@link Query#hasUpdated}. */
+    public void written(long session, TypeNode type, long id, EntryTable entries) {
+        Taker taker = takers.get(keyOf(session, type));
+        for (int i = 0; taker != null && i < taker.queries.size(); i++) {
+            Query query = taker.queries.get(i);
+            if (!query.isClaim && query.pattern().mask() != 0 && query.pattern().matches(type, entries.fields(id))) {
+                query.updated = query.hasWritten ? 0 : id;
+                query.hasWritten = true;
+            }
+        }
+    }
+
+    private static long keyOf(long session, TypeNode type) {
+        return session << TYPE_BITS ^ type.id();
     }
 
     private static Query queryOf(Taker taker, GroupQuery asked, long nowMillis) {

@@ -4,17 +4,20 @@ import it.unimi.dsi.fastutil.longs.Long2LongLinkedOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.LongCollection;
 
-/** Chooses a bounded number of entries that stand for all entries of a type in a set. Stateless. */
-public final class WeightedSample {
-    private WeightedSample() {}
-
+/**
+ * A bounded number of entries that stand for all entries of a type in a set.
+ *
+ * @param weights the number of entries that each chosen entry stands for. These numbers add up to the exact total
+ * @param uneven the number of entries among which the choice may be biased
+ */
+public record WeightedSample(Long2LongMap weights, long uneven) {
     /**
-     * Returns the number of entries that each chosen entry stands for. These numbers add up to the exact total.
+     * Draws a sample.
      *
      * @param strata see {@link IdQueue#sample}
      * @param certain entries that are chosen if they are in the set. They must be of the type
      */
-    public static Long2LongMap of(IndexedEntrySet set, TypeNode type, int strata, LongCollection certain) {
+    public static WeightedSample of(IndexedEntrySet set, TypeNode type, int strata, LongCollection certain) {
         var chosen = new Long2LongLinkedOpenHashMap();
         certain.longStream().filter(set::contains).forEach(id -> chosen.put(id, 1));
         Long2LongMap drawn = set.queue(type).sample(strata, set::contains);
@@ -34,6 +37,6 @@ public final class WeightedSample {
         if (assigned < rest) { // only certain entries were drawn
             chosen.addTo(set.oldest(type), rest - assigned);
         }
-        return chosen;
+        return new WeightedSample(chosen, set.queue(type).unevenlySampled(strata));
     }
 }

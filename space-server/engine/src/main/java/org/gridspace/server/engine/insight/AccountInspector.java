@@ -2,10 +2,12 @@ package org.gridspace.server.engine.insight;
 
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -13,30 +15,29 @@ import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Attempts;
+import org.gridspace.insight.AccountFigures.Failures;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.Sizes;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.FlowFigures.Failures;
-import org.gridspace.insight.FlowFigures.Sample;
+import org.gridspace.insight.Question;
 import org.gridspace.insight.Trend;
+import org.gridspace.insight.Trend.Sample;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.FlowStatistics;
-import org.gridspace.server.engine.entries.IndexedEntrySet;
 import org.gridspace.server.engine.entries.TakerTable.Query;
 import org.gridspace.server.engine.entries.TypeNode;
-import org.gridspace.server.engine.entries.WeightedSample;
+import org.gridspace.server.engine.entries.TypeStatistics;
 import org.gridspace.server.engine.work.SpaceState;
 
 /**
- * Answers one query for the accounts of the queues. It examines a few hundred entries of each class and state, and fewer if the
- * space has many classes, so its cost does not grow with the backlog.
+ * Answers one query for a page of the accounts of the queues. It examines a {@linkplain SampleSizes bounded number} of entries, so its
+ * cost does not grow with the queues.
  */
 final class AccountInspector {
-    private static final int MAX_STRATA = 128;
-    private static final int MIN_STRATA = 8;
-    private static final int STRATA_OF_ALL_TYPES = 2048;
+    /** The time after which failures no longer describe the consumers. */
+    private static final long FAILURE_MILLIS = 300_000;
 
     /** The time for which the earlier rates say nothing about entries that have just been unblocked. */
     private static final long SETTLING_MILLIS = 20_000;
@@ -46,6 +47,8 @@ final class AccountInspector {
     private final InspectionMetadata metadata;
     private final QueueSamples samples;
     private final ReasonGroups causes;
+    private final FailingEntries failing;
+    private final ActivityInspector activities;
     private final long nowMillis;
     private final List<Query> queries;
     private final List<Query> evicted;
@@ -58,34 +61,80 @@ final class AccountInspector {
         this.samples = samples;
         this.causes = new ReasonGroups(store);
         this.nowMillis = metadata.nowMillis();
-        this.throttles = FlowInspector.throttles(store);
+        this.throttles = throttles(store);
+        this.failing = new FailingEntries(state);
+        this.activities = new ActivityInspector(state, metadata, samples, failing, nowMillis);
+        samples.addIfDue(nowMillis);
         state.matcher().noteBlockedTakers(nowMillis);
         this.queries = store.takers().all().stream()
                 .flatMap(taker -> taker.queries().stream())
                 .toList();
-        this.evicted = store.takers().evictedAfter(nowMillis - QueueInspector.CONSUMER_MILLIS);
+        this.evicted = store.takers().evictedAfter(nowMillis - ConsumptionInspector.CONSUMER_MILLIS);
     }
 
-    Answer accounts() {
-        List<List<TypeNode>> classes = byClass(QueueInspector.typesOf(state)).values().stream()
-                .limit(FlowInspector.MAX_TYPES)
+    static List<Answer.Throttle> throttles(EntryStore store) {
+        var throttles = new ArrayList<Answer.Throttle>();
+        store.throttles()
+                .freeze()
+                .forEach((className, row) -> throttles.add(
+                        new Answer.Throttle(className, row.isPaused(), row.claims(), row.periodMillis())));
+        return throttles;
+    }
+
+    /** Describes the classes whose first type has an ID above the given one. */
+    Answer page(int after) {
+        Collection<List<TypeNode>> all = byClass(state.types().nodes().stream()).values();
+        List<List<TypeNode>> used = all.stream()
+                .filter(types -> types.getFirst().hasHistory()
+                        && sum(
+                                        types,
+                                        type -> store.count(type)
+                                                + type.statistics().written())
+                                > 0)
                 .toList();
-        int types = classes.stream().mapToInt(List::size).sum();
-        int strata = Math.max(MIN_STRATA, Math.min(MAX_STRATA, STRATA_OF_ALL_TYPES / Math.max(1, types)));
+        List<List<TypeNode>> rest =
+                used.stream().filter(types -> types.getFirst().id() > after).toList();
+        List<ClassTally> tallies =
+                rest.stream().limit(Question.MOST_LINES).map(this::tallyOf).toList();
+        boolean isLast = tallies.size() == rest.size();
+        SampleSizes sizes = SampleSizes.of(tallies.stream().flatMapToLong(ClassTally::sizesToExamine));
+        var classes = new ArrayList<AccountFigures>();
+        for (ClassTally tally : tallies) {
+            tally.count(sizes);
+            classes.add(figures(tally.types().getFirst().type().className(), tally));
+        }
+        if (isLast) {
+            throttledWithoutEntries(used).forEach(className -> classes.add(figures(className, tallyOf(List.of()))));
+        }
         Answer.Shortage shortage = metadata.shortage();
         ToLongFunction<TypeNode> size = type -> shortage.isOfDisk()
                 ? type.statistics().bytes()
                 : type.statistics().bytesInHeap() + AccountFigures.ENTRY_BYTES * store.count(type);
-        List<TypeNode> largest =
-                byClass(state.types().nodes().stream().filter(type -> store.count(type) > 0)).values().stream()
-                        .max(Comparator.comparingLong(versions -> sum(versions, size)))
-                        .orElse(List.of());
+        List<TypeNode> largest = all.stream()
+                .filter(types -> sum(types, store::count) > 0)
+                .max(Comparator.comparingLong(versions -> sum(versions, size)))
+                .orElse(List.of());
         return new Answer.Accounts(
                 nowMillis,
-                classes.stream().map(versions -> figures(versions, strata)).toList(),
+                state.context().termSinceMillis(),
+                metadata.sinceMillis(),
+                classes,
+                isLast ? 0 : tallies.getLast().types().getFirst().id(),
                 shortage,
                 largest.isEmpty() ? "" : largest.get(0).type().className(),
                 sum(largest, size));
+    }
+
+    /** A class can be paused or limited before it or any of its subclasses has had an entry. */
+    private Stream<String> throttledWithoutEntries(List<List<TypeNode>> used) {
+        Set<String> known = throttles.isEmpty()
+                ? Set.of()
+                : used.stream()
+                        .flatMap(List::stream)
+                        .flatMap(type -> type.type().levels().stream())
+                        .map(EntryType.Level::className)
+                        .collect(Collectors.toSet());
+        return throttles.stream().map(Answer.Throttle::className).filter(name -> !known.contains(name));
     }
 
     private static Map<String, List<TypeNode>> byClass(Stream<TypeNode> types) {
@@ -97,28 +146,30 @@ final class AccountInspector {
         return types.stream().mapToLong(figure).sum();
     }
 
-    private AccountFigures figures(List<TypeNode> types, int strata) {
+    private ClassTally tallyOf(List<TypeNode> types) {
         var consumers = new ClassConsumers(
                 state,
                 metadata,
                 ClassConsumers.queriesFor(types, queries),
                 !ClassConsumers.queriesFor(types, evicted).isEmpty());
-        var states = new StateFinder(state, metadata, types, consumers);
-        var tally = new ClassTally(store, metadata, consumers, states, keyField(types, consumers));
-        for (TypeNode type : types) {
-            for (IndexedEntrySet set : store.sets()) {
-                WeightedSample.of(set, type, strata, type.statistics().flow().failing())
-                        .long2LongEntrySet()
-                        .forEach(each -> tally.add(each.getLongKey(), each.getLongValue()));
-            }
-        }
+        return new ClassTally(state, metadata, types, consumers, failing, keyField(types, consumers));
+    }
+
+    private AccountFigures figures(String className, ClassTally tally) {
+        List<TypeNode> types = tally.types();
+        ClassConsumers consumers = tally.consumers();
+        List<ClassConsumers.Consumer> listed = consumers.listed();
+        List<Answer.Throttle> own = throttles.stream()
+                .filter(each -> each.className().equals(className)
+                        || types.stream().anyMatch(type -> type.type().isOrExtends(each.className())))
+                .toList();
         var sizes = new Sizes(
                 sum(types, store.visible()::count),
                 sum(types, store.held()::count),
                 sum(types, store.delayed()::count),
                 sum(types, store.dead()::count));
-        List<Sample> history = history(types, sizes);
-        Answer.Throttle limit = Answer.Throttle.lowestLimit(throttlesOf(types));
+        List<Sample> history = samples.series(types, nowMillis);
+        Answer.Throttle limit = Answer.Throttle.lowestLimit(own);
         long backlogSince = backlogSinceMillis(types, history, limit);
         List<Part> found = tally.parts();
         Trend trend = trend(types, history, found, backlogSince, tally.youngOthers());
@@ -131,25 +182,31 @@ final class AccountInspector {
         List<Long> sessions =
                 consumers.present().stream().map(Query::session).distinct().toList();
         return new AccountFigures(
-                types.get(0).type().className(),
+                className,
                 sum(types, type -> type.statistics().bytes()),
                 sizes,
-                tally.isExact(),
+                tally.error(),
                 found.stream()
                         .map(part -> part.isBacklog() ? backlog(part, backlogSince, isLimited) : part)
                         .toList(),
-                tally.reasons(causes::of),
+                tally.reasons(causes),
                 tally.keys(),
-                consumers.describe(),
+                listed.stream()
+                        .limit(TypeStatistics.MAX_TAKERS)
+                        .map(consumers::describe)
+                        .toList(),
+                Math.max(0, listed.size() - TypeStatistics.MAX_TAKERS),
+                tally.refusal(),
                 types.stream()
                         .mapToInt(type -> type.statistics().flow().slotsOf(sessions))
                         .max()
                         .orElse(0),
-                Answer.Throttle.pausedClass(throttlesOf(types)),
+                Answer.Throttle.pausedClass(own),
                 limit,
                 trend,
                 attempts(types, consumers, retrying, tally.lastRetryMillis()),
-                sum(types, type -> type.statistics().flow().skippedWrites(store.dead()::contains)));
+                sum(types, type -> type.statistics().flow().skippedWrites(store.dead()::contains)),
+                activities.of(types, history, tally));
     }
 
     /** A class without groups borrows the field by which another class is grouped, because a flood passes through all stages. */
@@ -163,22 +220,6 @@ final class AccountInspector {
                 .filter(fields::contains)
                 .findFirst()
                 .orElse("");
-    }
-
-    private List<Answer.Throttle> throttlesOf(List<TypeNode> types) {
-        return throttles.stream()
-                .filter(each -> types.stream().anyMatch(type -> type.type().isOrExtends(each.className())))
-                .toList();
-    }
-
-    private List<Sample> history(List<TypeNode> types, Sizes sizes) {
-        var present = new Sample(
-                nowMillis,
-                sizes.ready(),
-                sizes.held(),
-                sum(types, store::count),
-                sum(types, type -> type.statistics().written()));
-        return Sample.series(types.stream().flatMap(type -> samples.of(type, nowMillis).stream()), present);
     }
 
     /**
@@ -216,17 +257,19 @@ final class AccountInspector {
                 isLimited && !part.isBehind() ? State.LIMITED : part.state(),
                 part.isBehind(),
                 part.count(),
+                part.error(),
                 Math.max(part.millis(), sinceMillis),
                 part.entry(),
                 part.key(),
-                part.consumer());
+                part.consumer(),
+                part.isMixed());
     }
 
     private Attempts attempts(List<TypeNode> types, ClassConsumers consumers, long retrying, long dueMillis) {
         var versions = new ArrayList<Attempts>();
         for (TypeNode type : types) {
             FlowStatistics flow = type.statistics().flow();
-            LongList latest = flow.firstAttempts(retrying > 0 ? 0 : nowMillis - FlowInspector.FAILURE_MILLIS);
+            LongList latest = flow.firstAttempts(retrying > 0 ? 0 : nowMillis - FAILURE_MILLIS);
             long inARow = latest.longStream()
                     .takeWhile(id -> store.attempts().get(id).failedAttempts() > 0)
                     .count();

@@ -10,7 +10,6 @@ import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TakerTable.Query;
 import org.gridspace.server.engine.entries.TypeNode;
-import org.gridspace.server.engine.entries.TypeStatistics;
 import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.work.SpaceState;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +65,7 @@ final class ClassConsumers {
     private long leftMillis(Query query) {
         SessionState session = state.sessions().get(query.session());
         if (session != null && session.isAttached()) {
-            boolean isRecent = metadata.nowMillis() - query.lastMillis() < QueueInspector.CONSUMER_MILLIS;
+            boolean isRecent = metadata.nowMillis() - query.lastMillis() < ConsumptionInspector.CONSUMER_MILLIS;
             return isRecent || holdsMatch(session, query) ? 0 : Math.max(1, query.lastMillis());
         }
         long lost = metadata.disconnectedSinceMillis(query.session());
@@ -77,7 +76,7 @@ final class ClassConsumers {
     private boolean holdsMatch(SessionState session, Query query) {
         return session.transactions().values().stream()
                 .limit(MAX_TRANSACTIONS)
-                .flatMap(transaction -> transaction.taken().stream().limit(1))
+                .flatMapToLong(transaction -> transaction.taken().longStream().limit(1))
                 .anyMatch(id -> store.table().contains(id) && matches(query, id));
     }
 
@@ -119,6 +118,11 @@ final class ClassConsumers {
         return all.isEmpty();
     }
 
+    /** Returns whether {@link #of} can find a consumer. */
+    boolean hasQuery() {
+        return !distinct.isEmpty();
+    }
+
     boolean includes(SessionState session) {
         return all.stream().anyMatch(each -> each.query.session() == session.number());
     }
@@ -139,14 +143,20 @@ final class ClassConsumers {
                 .toList();
     }
 
-    /** Returns the value of {@link AccountFigures#consumers}. */
-    List<AccountFigures.Consumer> describe() {
+    /** Returns whether {@link #of} gives the same consumer for all entries of a type, and that consumer has no groups. */
+    boolean treatsAlike(TypeNode type) {
+        Query first = distinct.isEmpty() ? null : distinct.getFirst().query;
+        return first == null
+                || first.matchesAll()
+                        && first.pattern().isFor(type)
+                        && first.groupField().isEmpty();
+    }
+
+    /** Returns the present consumers, followed by the last one of each query that nobody has any more. */
+    List<Consumer> listed() {
         var listed = new ArrayList<>(all.stream().filter(Consumer::isPresent).toList());
         distinct.stream().filter(each -> !each.isPresent()).forEach(listed::add);
-        return listed.stream()
-                .limit(TypeStatistics.MAX_TAKERS)
-                .map(this::describe)
-                .toList();
+        return listed;
     }
 
     AccountFigures.Consumer describe(Consumer consumer) {

@@ -8,11 +8,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Key;
 import org.gridspace.insight.AccountFigures.Keys;
@@ -24,23 +27,25 @@ import org.gridspace.insight.Trend;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.entries.IndexedEntrySet;
+import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.server.engine.entries.WeightedSample;
 import org.gridspace.server.engine.insight.StateFinder.Status;
 import org.gridspace.server.engine.session.SessionState;
 import org.gridspace.server.engine.session.Transaction;
+import org.gridspace.server.engine.work.SpaceState;
 
-/** Adds up the states, reasons and keys of the entries in a weighted sample of one class. */
+/** Adds up the states, reasons and keys of one class, from all its entries or a weighted sample, and bounds their errors. */
 final class ClassTally {
     private static final int MAX_KEYS = 10;
-    private static final int MAX_REASONS = 5;
     private static final Set<State> WITH_REASONS = Set.of(State.POSTPONED, State.RETRYING, State.DEAD);
-
-    /** The number of entries of one state whose reasons are compared, which takes regular expressions. */
-    private static final int MAX_COMPARED = 48;
 
     private final EntryStore store;
     private final InspectionMetadata metadata;
     private final ClassConsumers consumers;
     private final StateFinder states;
+    private final List<TypeNode> types;
+    private final FailingEntries failing;
     private final String keyField;
     private final Map<State, Sum> own = new EnumMap<>(State.class);
     private final Map<State, Sum> behind = new EnumMap<>(State.class);
@@ -49,7 +54,11 @@ final class ClassTally {
     /** The keys of a single entry that stands for many. Their counts would be mere guesses. */
     private final Set<ByteBuffer> guessed = new HashSet<>();
 
-    private boolean isExact = true;
+    private final Map<IndexedEntrySet, SamplingError> sampling = new IdentityHashMap<>();
+
+    /** Like the error of the ready entries, but without the types whose ready entries are all in one state. */
+    private SamplingError ofReadyStates = SamplingError.NONE;
+
     private long youngOthers;
     private long lastRetryMillis;
 
@@ -60,6 +69,7 @@ final class ClassTally {
         long count;
         long firstId;
         Status first;
+        boolean isMixed;
 
         Sum(long id, Status status) {
             firstId = id;
@@ -68,30 +78,127 @@ final class ClassTally {
     }
 
     ClassTally(
-            EntryStore store,
+            SpaceState state,
             InspectionMetadata metadata,
+            List<TypeNode> types,
             ClassConsumers consumers,
-            StateFinder states,
+            FailingEntries failing,
             String keyField) {
-        this.store = store;
+        this.store = state.store();
         this.metadata = metadata;
+        this.types = types;
         this.consumers = consumers;
-        this.states = states;
+        this.states = new StateFinder(state, metadata, types, consumers);
+        this.failing = failing;
         this.keyField = keyField;
     }
 
+    List<TypeNode> types() {
+        return types;
+    }
+
+    ClassConsumers consumers() {
+        return consumers;
+    }
+
+    String refusal() {
+        return states.refusal();
+    }
+
+    /** Returns the sizes of the sets whose entries can differ in their states, reasons or keys. */
+    LongStream sizesToExamine() {
+        return types.stream()
+                .flatMapToLong(type ->
+                        store.sets().stream().filter(set -> !isAlike(set, type)).mapToLong(set -> set.count(type)));
+    }
+
+    private boolean isAlike(IndexedEntrySet set, TypeNode type) {
+        return set == store.visible()
+                && hasOneState(type)
+                && (keyField.isEmpty()
+                        || states.isAllData() && !store.throttles().isPaused(type));
+    }
+
+    private boolean hasOneState(TypeNode type) {
+        return states.isUniform(type)
+                && (failing.isComplete() || consumers.present().isEmpty());
+    }
+
+    /** Examines the entries, or a sample of them. */
+    void count(SampleSizes sizes) {
+        for (TypeNode type : types) {
+            for (IndexedEntrySet set : store.sets()) {
+                if (set.count(type) > 0) {
+                    count(set, type, isAlike(set, type) ? SampleSizes.MIN_STRATA : sizes.strataOf(set.count(type)));
+                }
+            }
+        }
+    }
+
+    private void count(IndexedEntrySet set, TypeNode type, int strata) {
+        WeightedSample sample = WeightedSample.of(set, type, strata, failing.of(type));
+        sample.weights().long2LongEntrySet().forEach(each -> add(each.getLongKey(), each.getLongValue()));
+        long heaviest = sample.weights().values().longStream().max().orElse(1);
+        var error = new SamplingError(set.count(type), heaviest, sample.uneven());
+        sampling.merge(set, error, SamplingError::plus);
+        if (set == store.visible()) {
+            // Without the query of each consumer, any ready entry may be in another state.
+            long weight = consumers.isIncomplete() ? error.entries() + 1 : hasOneState(type) ? 1 : heaviest;
+            ofReadyStates =
+                    ofReadyStates.plus(new SamplingError(error.entries(), weight, weight == 1 ? 0 : error.uneven()));
+        }
+    }
+
+    private SamplingError samplingOf(IndexedEntrySet set) {
+        return sampling.getOrDefault(set, SamplingError.NONE);
+    }
+
+    /** Returns the error of a state's count, which comes from the sets in which that state is not certain. */
+    private long errorOf(State state, boolean isBehind, long count) {
+        if (isBehind) {
+            return ofReadyStates.of(count);
+        }
+        SamplingError held = failing.isComplete() ? SamplingError.NONE : samplingOf(store.held());
+        SamplingError delayed = samplingOf(store.delayed());
+        return switch (state) {
+            case DEAD -> 0;
+            case RUNNING -> held.of(count);
+            case PLANNED, POSTPONED -> delayed.of(count);
+            case RETRYING ->
+                failing.isComplete()
+                        ? 0
+                        : held.plus(delayed).plus(ofReadyStates).of(count);
+            case PAUSED, LIMITED, BUSY, UNWANTED, DATA -> ofReadyStates.of(count);
+        };
+    }
+
+    /** Returns the largest error of any state, including those that the sample has missed. */
+    long error() {
+        long missed = Stream.of(State.values())
+                .mapToLong(state -> errorOf(state, false, 0))
+                .max()
+                .orElse(0);
+        return missed == 0 ? 0 : parts().stream().mapToLong(Part::error).reduce(missed, Math::max);
+    }
+
+    /** Returns the number of dead entries behind which the examined entries wait. */
+    int blockedGroups() {
+        Sum blocked = behind.get(State.DEAD);
+        return blocked == null ? 0 : blocked.weights.size();
+    }
+
     /** Counts an entry that stands for the given number of entries. */
-    void add(long id, long weight) {
+    private void add(long id, long weight) {
         Status status = states.of(id);
         boolean isBehind = status.ahead() != 0;
         Sum sum = (isBehind ? behind : own).computeIfAbsent(status.state(), absent -> new Sum(id, status));
         sum.count += weight;
         sum.weights.addTo(isBehind ? status.ahead() : id, weight);
+        sum.isMixed |= !Objects.equals(status.consumer(), sum.first.consumer());
         if (status.millis() < sum.first.millis()) {
             sum.firstId = id;
             sum.first = status;
         }
-        isExact &= weight == 1;
         if (!store.visible().contains(id)) {
             AttemptTable.Row row = store.attempts().get(id);
             if (status.state() == State.RETRYING && row.isDelayed()) {
@@ -123,10 +230,6 @@ final class ClassTally {
                 : FieldPreview.of(key.length, key);
     }
 
-    boolean isExact() {
-        return isExact;
-    }
-
     /** Returns the number of ready entries outside the backlog that were written in the last {@link Trend#WINDOW_MILLIS}. */
     long youngOthers() {
         return youngOthers;
@@ -140,13 +243,29 @@ final class ClassTally {
     List<Part> parts() {
         var parts = new ArrayList<Part>();
         own.forEach((state, sum) -> parts.add(new Part(
-                state, false, sum.count, sum.first.millis(), sum.firstId, FieldPreview.NULL, consumerOf(sum))));
+                state,
+                false,
+                sum.count,
+                errorOf(state, false, sum.count),
+                sum.first.millis(),
+                sum.firstId,
+                FieldPreview.NULL,
+                consumerOf(sum),
+                sum.isMixed)));
         behind.forEach((state, sum) -> {
             long head = Collections.max(
                             sum.weights.long2LongEntrySet(), Comparator.comparingLong(Long2LongMap.Entry::getLongValue))
                     .getLongKey();
             parts.add(new Part(
-                    state, true, sum.count, sum.first.millis(), head, keyOf(head), AccountFigures.Consumer.NONE));
+                    state,
+                    true,
+                    sum.count,
+                    errorOf(state, true, sum.count),
+                    sum.first.millis(),
+                    head,
+                    keyOf(head),
+                    AccountFigures.Consumer.NONE,
+                    false));
         });
         return parts;
     }
@@ -162,33 +281,23 @@ final class ClassTally {
         return consumer == null ? AccountFigures.Consumer.NONE : consumers.describe(consumer);
     }
 
-    /** @param causes reduces a reason to its cause */
-    List<Reason> reasons(UnaryOperator<String> causes) {
+    List<Reason> reasons(ReasonGroups causes) {
         return own.entrySet().stream()
                 .filter(each -> WITH_REASONS.contains(each.getKey()))
                 .flatMap(each -> reasons(each.getKey(), each.getValue(), causes).stream())
                 .toList();
     }
 
-    private List<Reason> reasons(State state, Sum sum, UnaryOperator<String> causes) {
-        long[] ids = sum.weights.keySet().toLongArray();
-        int step = (ids.length + MAX_COMPARED - 1) / MAX_COMPARED;
-        Map<String, Reason> byCause = new LinkedHashMap<>();
-        long compared = 0;
-        for (int i = 0; i < ids.length; i += step) {
-            var reason = new Reason(state, states.reasonOf(ids[i], state), sum.weights.get(ids[i]), ids[i]);
-            compared += reason.count();
-            byCause.merge(
-                    causes.apply(reason.text()),
-                    reason,
-                    (first, next) -> new Reason(state, first.text(), first.count() + next.count(), first.entry()));
-        }
-        double scale = (double) sum.count / compared;
-        return byCause.values().stream()
-                .sorted(Comparator.comparingLong(Reason::count).reversed())
-                .limit(MAX_REASONS)
-                .map(each -> new Reason(state, each.text(), Math.round(each.count() * scale), each.entry()))
+    private List<Reason> reasons(State state, Sum sum, ReasonGroups causes) {
+        List<Reason> entries = sum.weights
+                .keySet()
+                .longStream()
+                .mapToObj(id -> new Reason(state, states.reasonOf(id, state), true, sum.weights.get(id), 0, id))
                 .toList();
+        long heaviest = sum.weights.values().longStream().max().orElse(1);
+        long uneven =
+                state == State.DEAD ? samplingOf(store.dead()).uneven() : 0; // the other states' errors include it
+        return causes.of(entries, new SamplingError(sum.count, heaviest, uneven), errorOf(state, false, sum.count));
     }
 
     Keys keys() {
@@ -203,7 +312,8 @@ final class ClassTally {
                         .map(each -> new Key(
                                 FieldPreview.of(
                                         each.getKey().capacity(), each.getKey().array()),
-                                each.getValue()))
+                                each.getValue(),
+                                samplingOf(store.visible()).of(each.getValue())))
                         .toList());
     }
 }

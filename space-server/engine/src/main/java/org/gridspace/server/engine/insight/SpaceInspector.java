@@ -29,17 +29,17 @@ import org.gridspace.server.engine.work.SpaceState;
 
 /** Answers queries about a space from inspection clients, such as the web console. Confined to the engine's thread. */
 public final class SpaceInspector {
-    private static final int MAX_TYPES = 1024;
     private static final int MAX_ITEMS_SHOWN = 16;
     private static final int FIELD_CHUNK_BYTES = 1 << 20;
 
     private final SpaceState state;
     private final EntryStore store;
-    private final QueueSamples samples = new QueueSamples();
+    private final QueueSamples samples;
 
     public SpaceInspector(SpaceState state) {
         this.state = state;
         this.store = state.store();
+        this.samples = new QueueSamples(state);
     }
 
     /** Starts to answer a question. */
@@ -68,7 +68,7 @@ public final class SpaceInspector {
 
     /** Records the sizes of the user's types, unless that has been done in the last seconds. */
     public void sample(long nowMillis) {
-        samples.addIfDue(state, nowMillis);
+        samples.addIfDue(nowMillis);
     }
 
     private BlockedRequestExplainer explainer(InspectionMetadata metadata) {
@@ -94,16 +94,14 @@ public final class SpaceInspector {
                     page.stream().map(each -> describe(each, metadata)).toList(), isLast(page));
         } else if (question instanceof Question.Locks locks) {
             return locks(locks.after());
-        } else if (question instanceof Question.Queues) {
-            return new QueueInspector(state, metadata).queues();
+        } else if (question instanceof Question.Term) {
+            return new Answer.Time(state.context().termSinceMillis());
         } else if (question instanceof Question.Consumption consumption) {
-            return new QueueInspector(state, metadata).consumption(consumption);
-        } else if (question instanceof Question.Flows) {
-            return new FlowInspector(state, metadata, samples).flows();
-        } else if (question instanceof Question.Accounts) {
-            return new AccountInspector(state, metadata, samples).accounts();
+            return new ConsumptionInspector(state, metadata).consumption(consumption);
+        } else if (question instanceof Question.Accounts accounts) {
+            return new AccountInspector(state, metadata, samples).page(accounts.after());
         } else if (question instanceof Question.Throttles) {
-            return new Answer.Throttles(FlowInspector.throttles(store));
+            return new Answer.Throttles(AccountInspector.throttles(store));
         } else if (question instanceof Question.Heaps) {
             return heaps();
         } else if (question instanceof Question.Time) {
@@ -145,10 +143,6 @@ public final class SpaceInspector {
             if (figures.entries() > 0 || figures.written() > 0 || figures.taken() > 0) {
                 types.add(figures);
             }
-        }
-        if (types.size() > MAX_TYPES) {
-            types.sort(Comparator.comparingLong(Answer.TypeFigures::entries).reversed());
-            types.subList(MAX_TYPES, types.size()).clear();
         }
         return new Answer.Figures(
                 metadata.nowMillis(),

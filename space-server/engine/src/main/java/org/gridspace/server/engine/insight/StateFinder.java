@@ -2,6 +2,8 @@ package org.gridspace.server.engine.insight;
 
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.AttemptTable;
@@ -40,6 +42,8 @@ final class StateFinder {
     /** When a consumer of the class has last written a result of the same class, or -1. */
     private final long resultMillis;
 
+    private final FlowStatistics.@Nullable Refusal refusal;
+
     /**
      * The state of one entry.
      *
@@ -66,16 +70,39 @@ final class StateFinder {
                 .mapToLong(FlowStatistics.Source::lastMillis)
                 .max()
                 .orElse(-1);
-        this.isTable = !consumers.hasClaims() && (taken == 0 || read > taken);
-        this.hasUnmatchedData = isTable || taken == 0 || !consumers.isEmpty() && !consumers.hasClaims();
+        this.refusal = types.stream()
+                .flatMap(type -> Stream.iterate(type, Objects::nonNull, TypeNode::parent))
+                .flatMap(type -> Stream.ofNullable(type.statistics().flow().refusal(metadata.nowMillis())))
+                .findFirst()
+                .orElse(null);
+        boolean isClaimed = consumers.hasClaims() || refusal != null;
+        this.isTable = !isClaimed && (taken == 0 || read > taken);
+        this.hasUnmatchedData = isTable || taken == 0 && refusal == null || !consumers.isEmpty() && !isClaimed;
         this.hasUnknownConsumer = consumers.isIncomplete()
+                || refusal != null
                 || types.stream()
                         .flatMapToLong(type -> WeightedSample.of(store.held(), type, HELD_STRATA, LongList.of())
+                                .weights()
                                 .keySet()
                                 .longStream())
                         .mapToObj(store::lockIfAny)
                         .map(lock -> lock != null && lock.taker() instanceof Transaction taker ? taker.session() : null)
                         .anyMatch(session -> session != null && session.isAttached() && !consumers.includes(session));
+    }
+
+    /** Returns why the space refuses the claims of the class, or an empty string. */
+    String refusal() {
+        return refusal == null ? "" : refusal.reason();
+    }
+
+    /** Returns whether the ready entries of a type that have never come back are certain to be in one state. */
+    boolean isUniform(TypeNode type) {
+        return consumers.treatsAlike(type) && (hasUnmatchedData || resultMillis < 0 || consumers.hasQuery());
+    }
+
+    /** Returns whether the ready entries of the class are data, unless it is paused. */
+    boolean isAllData() {
+        return !consumers.hasQuery() && hasUnmatchedData;
     }
 
     Status of(long id) {
@@ -122,7 +149,9 @@ final class StateFinder {
         State head = ahead == 0 ? null : stateAhead(ahead);
         boolean isWanted = consumer != null && consumer.isPresent();
         boolean ignoresPause = consumer != null && isWanted && !consumer.query().isClaim();
-        if (head != null && head != State.RUNNING) {
+        if (consumer != null && consumer.query().hasUpdated(id)) {
+            return new Status(State.DATA, 0, since, consumer);
+        } else if (head != null && head != State.RUNNING) {
             return new Status(head, ahead, since, consumer);
         } else if (store.throttles().isPaused(type) && !ignoresPause) {
             return new Status(State.PAUSED, 0, Math.max(since, type.statistics().takenMillis()), consumer);
@@ -130,7 +159,8 @@ final class StateFinder {
             long left = consumer == null ? state.context().termSinceMillis() : consumer.leftMillis();
             boolean isData = consumer == null ? hasUnmatchedData || mayBeResult(id) : isTable;
             State waiting = hasUnknownConsumer ? State.BUSY : State.UNWANTED;
-            return new Status(isData ? State.DATA : waiting, 0, Math.max(since, left), consumer);
+            long refused = refusal == null ? 0 : refusal.sinceMillis();
+            return new Status(isData ? State.DATA : waiting, 0, Math.max(since, Math.max(left, refused)), consumer);
         } else if (head != null) {
             return new Status(head, ahead, since, consumer);
         }

@@ -53,6 +53,9 @@ final class FlowRecorder {
         }
         switch (kind) {
             case WRITTEN, PUBLISHED -> {
+                if (type.statistics().taken() > 0) {
+                    store.takers().written(client, type, id, store.table());
+                }
                 if (under == null || under.id() != commit) {
                     flow.writtenBy(client, names, nowMillis);
                 } else {
