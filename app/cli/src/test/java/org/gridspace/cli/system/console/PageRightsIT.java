@@ -88,9 +88,8 @@ class PageRightsIT {
         assertThat(browser.await("main", member + " (user) lacks the right").getText())
                 .contains("You may not read the space docs");
         assertThat(browser.await("body", "").getText()).doesNotContain("not responding", "Order");
-        assertThat(browser.driver()
-                        .executeScript("return fetch('/api/spaces/docs/entries/1').then(answer => answer.status)"))
-                .isEqualTo(403L);
+        String status = "return fetch('/api/spaces/' + arguments[0] + '/entries/1').then(answer => answer.status)";
+        assertThat(browser.driver().executeScript(status, "docs")).isEqualTo(403L);
     }
 
     /** Returns the changes on the first page, the queue's page and the entry's panel, which stays open. */
