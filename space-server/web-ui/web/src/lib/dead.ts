@@ -33,6 +33,14 @@ export function joined(cause: string, groups: Group[]): Group {
   };
 }
 
+/** Replaces the messages of a group by their patterns, which takes less memory. */
+export function withPatternsOnly(group: Group): Group {
+  const messages: Message[] = [...Map.groupBy(group.messages, (each) => each.pattern)].map(
+    ([pattern, all]): Message => ({ text: pattern, pattern, entries: all.flatMap((each) => each.entries) }),
+  );
+  return { ...group, messages };
+}
+
 /** Returns the entries of a group by their messages, most frequent first. If there are too many of those, it uses their patterns. */
 export function kindsOf(group: Group): Kind[] {
   const exact: Map<string, Message[]> = Map.groupBy(group.messages, (each) => each.text);

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { get, of } from '../lib/api';
   import { command, quoted } from '../lib/commands.svelte';
-  import { joined, kindsOf, type Group, type Kind } from '../lib/dead';
+  import { joined, kindsOf, withPatternsOnly, type Group, type Kind } from '../lib/dead';
   import { may } from '../lib/rights.svelte';
   import type { ClassFigures, Overview } from '../lib/types';
   import { count, moment } from '../lib/words';
@@ -25,6 +25,8 @@
     end: boolean;
   }
 
+  /** The number of messages beyond which only their patterns are kept. */
+  const MOST_KEPT: number = 5000;
   const MOST_SHOWN: number = 50;
   /** The number of groups whose entries are loaded at once. */
   const MOST_OPEN: number = 10;
@@ -71,11 +73,13 @@
     [groups, counted, problem, spaceId, more, moreKinds] = [null, 0, '', '', {}, {}];
     const found: Group[] = [];
     const at: number = Date.now();
+    let kept: number = 0;
     for (const { type } of types) {
       for (let page: Page = { spaceId, groups: [], reached: 0, end: false }; !page.end;) {
         page = await get<Page>(of(space, `/dead/${type}?by=cause&after=${page.reached}`), signal);
         spaceId ||= page.spaceId;
-        found.push(...page.groups);
+        kept += page.groups.reduce((sum, group) => sum + group.messages.length, 0);
+        found.push(...(kept > MOST_KEPT ? page.groups.map(withPatternsOnly) : page.groups));
         counted += page.groups.reduce((sum, group) => sum + group.entries.length, 0);
       }
     }

@@ -1,6 +1,7 @@
 package org.gridspace.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Collections;
@@ -212,8 +213,11 @@ class InspectionCodecTest {
     @ParameterizedTest
     @ValueSource(bytes = {20, 21, 23, 25})
     void question_ofThePreviousRelease_isRetiredInsteadOfMalformed(byte kind) throws Exception {
-        assertThat(InspectionCodec.readQuestion(new WireReader(new byte[] {kind}, 0, 1)))
-                .isEqualTo(new Question.Retired());
+        byte[] sent = kind == 21 ? new byte[] {kind, 2, 77} : new byte[] {kind};
+        var in = new WireReader(sent, 0, sent.length);
+
+        assertThat(InspectionCodec.readQuestion(in)).isEqualTo(new Question.Retired());
+        assertThatCode(in::finish).doesNotThrowAnyException();
     }
 
     @Test

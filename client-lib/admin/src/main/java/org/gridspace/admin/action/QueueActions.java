@@ -4,10 +4,12 @@ import java.rmi.RemoteException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.access.Right;
 import org.gridspace.admin.field.RowFields;
 import org.gridspace.admin.queue.ClaimLimit;
+import org.gridspace.admin.session.Answers;
 import org.gridspace.admin.session.ConsolePermissions;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
@@ -25,11 +27,21 @@ import org.gridspace.wire.ClaimRequest.Throttle;
  * UnknownSubject} if its subject does not exist. Thread-safe.
  *
  * @param user the rights of the user, who may have fewer than this process
+ * @param timeoutMillis the wait for each answer about entries; after a timeout, a change may still take effect
  */
-public record QueueActions(SpaceClient space, ConsolePermissions user) {
-    /** Creates the actions with the rights of this process. */
+public record QueueActions(SpaceClient space, ConsolePermissions user, long timeoutMillis) {
+    /** Creates the actions with the rights of this process. They wait as long as the session lasts. */
     public QueueActions(SpaceClient space) {
-        this(space, ConsolePermissions.AS_THIS_PROCESS);
+        this(space, ConsolePermissions.AS_THIS_PROCESS, Long.MAX_VALUE);
+    }
+
+    /** Returns the actions for a user of the console, whose few threads must not wait for a space that has stalled. */
+    public static QueueActions inConsole(SpaceClient space, ConsolePermissions user) {
+        return new QueueActions(space, user, Answers.TIMEOUT_MILLIS);
+    }
+
+    private <T> T await(CompletableFuture<T> answer) {
+        return answer.copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).join();
     }
 
     /** Returns whether a type is one of the user's, and not one with which Gridspace keeps jobs or schedules. */
@@ -40,11 +52,11 @@ public record QueueActions(SpaceClient space, ConsolePermissions user) {
     /** Checks that the space has a class, or has paused or limited it before its first entry was written. */
     public void requireQueue(String className) {
         boolean hasEntries = !className.equals(EntryType.ANY.className())
-                && space.census().join().stream()
+                && await(space.census()).stream()
                         .anyMatch(each ->
                                 isOfTheApplication(each.type()) && each.type().isOrExtends(className));
         if (!hasEntries
-                && space.queries().throttles().join().stream()
+                && await(space.queries().throttles()).stream()
                         .noneMatch(each -> each.className().equals(className))) {
             throw new UnknownSubject(
                     "The space has no queue of that class. Give the full name from the list of queues.");
@@ -97,8 +109,7 @@ public record QueueActions(SpaceClient space, ConsolePermissions user) {
             throw new IllegalArgumentException(
                     "Entry #" + entry + " belongs to Gridspace itself, so it was not changed.");
         }
-        return !found.row().hold().reason().isEmpty()
-                && space.queries().endDelay(entry, kind).join();
+        return !found.row().hold().reason().isEmpty() && await(space.queries().endDelay(entry, kind));
     }
 
     /** Removes an entry that is free or delayed. Returns false if it is in another state. */
@@ -135,7 +146,7 @@ public record QueueActions(SpaceClient space, ConsolePermissions user) {
         List<CompletableFuture<Boolean>> changes = entries.stream()
                 .map(entry -> space.queries().revive(entry, removes))
                 .toList();
-        return changes.stream().filter(CompletableFuture::join).count();
+        return changes.stream().filter(this::await).count();
     }
 
     /** Makes a schedule due once now, unless it already is. Its later times stay. */
@@ -154,11 +165,11 @@ public record QueueActions(SpaceClient space, ConsolePermissions user) {
 
     /** Returns an entry, unless it is gone. */
     public Optional<RowFields> find(long entry) {
-        return space.queries().look(new Question.Inspect(entry), Answer.Page.class).join().rows().stream()
+        return await(space.queries().look(new Question.Inspect(entry), Answer.Page.class)).rows().stream()
                 .findFirst()
                 .map(row -> new RowFields(
                         row,
-                        space.queries().typesOf(List.of(row.type())).join().getOrDefault(row.type(), EntryType.ANY)));
+                        await(space.queries().typesOf(List.of(row.type()))).getOrDefault(row.type(), EntryType.ANY)));
     }
 
     /** Returns the exception for an entry that is gone. */

@@ -8,6 +8,7 @@ import org.gridspace.admin.action.QueueActions;
 import org.gridspace.admin.field.FieldEncoder;
 import org.gridspace.admin.field.FieldValueFormat;
 import org.gridspace.admin.field.RowFields;
+import org.gridspace.admin.session.ConsolePermissions;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
@@ -40,7 +41,8 @@ public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
 
     /** Returns the form for an entry. Blocks. */
     public static EntryForm of(SpaceClient space, long entry) throws Exception {
-        RowFields source = new QueueActions(space).entry(entry);
+        RowFields source = QueueActions.inConsole(space, ConsolePermissions.AS_THIS_PROCESS)
+                .entry(entry);
         var encoder = new FieldEncoder(space, source.type());
         List<EntryType.Field> fields = source.type().fields();
         List<String> names = fields.stream().map(EntryType.Field::name).toList();

@@ -231,7 +231,7 @@ public final class SpaceEditor implements AutoCloseable {
 
     /** Returns the actions on the queues, with the user's rights. */
     public QueueActions actions() throws IOException {
-        return new QueueActions(space(), permission);
+        return QueueActions.inConsole(space(), permission);
     }
 
     /** Takes an entry out of the space. Fails if the entry is held or dead. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a structured value as JSON. A program that shows no such value never loads this class, so it needs no Jackson. */
+/** Writes a value as JSON. A program that shows only strings and longs never loads this class, so it needs no Jackson. */
 final class JsonText {
     private static final ObjectWriter JSON = new ObjectMapper().writer();
 

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Waits for the answers of a space, but not for so long that a slow space holds up its observer. */
 public final class Answers {
-    private static final long TIMEOUT_MILLIS = 3_000;
+    /** The wait for one answer. */
+    public static final long TIMEOUT_MILLIS = 3_000;
+
     private static final long SHORT_WAIT_MILLIS = 500;
 
     private Answers() {}

@@ -75,6 +75,7 @@ public final class SpacePoller implements AutoCloseable {
     private long startedNanos;
     private long lookedUpAt;
     private int round;
+    private String commandOptions = "";
     private List<TransactionSummary> transactions = List.of();
     private long unreachableSince;
     private @Nullable Exception failure;
@@ -351,14 +352,14 @@ public final class SpacePoller implements AutoCloseable {
         CompletePoll last = complete;
         long awayMillis = Math.max(1, now - unreachableSince);
         PolicyDenied denial = denial();
+        Optional<Finding> refusal = SpaceAlerts.refused(name, failure);
         List<Finding> alerts = List.of(
                 denial == null
-                        ? SpaceAlerts.refused(name, failure)
-                                .orElse(SpaceAlerts.unreachable(name, now - unreachableSince, last != null))
+                        ? refusal.orElse(SpaceAlerts.unreachable(name, now - unreachableSince, last != null))
                         : SpaceAlerts.denied(name, denial));
         otherAlerts = alerts;
         jobs = denial == null ? jobs : null;
-        boolean isLoading = denial == null && awayMillis < FIRST_ANSWER_MILLIS;
+        boolean isLoading = denial == null && refusal.isEmpty() && awayMillis < FIRST_ANSWER_MILLIS;
         return last == null || denial != null
                 ? SpaceOverview.empty(name, alerts, replicas.hosts(), awayMillis, isLoading)
                 : last.overview.outdated(alerts, List.of(), awayMillis);
@@ -398,7 +399,7 @@ public final class SpacePoller implements AutoCloseable {
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures);
         problems.addAll(queues.asideAlerts(queued.queues()));
-        queued.problems().forEach(each -> problems.add(each.withCommandOptions(spaceDirectory.commandOptions())));
+        queued.problems().forEach(each -> problems.add(each.withCommandOptions(commandOptions)));
         long lagMillis = get(SpaceTimeLag.readMillis(space));
         long timeOfDay = figures.nowMillis() + lagMillis;
         List<ScheduleSummary> schedules = get(ScheduleSummary.read(space, timeOfDay));
@@ -433,10 +434,11 @@ public final class SpacePoller implements AutoCloseable {
                 false);
     }
 
-    /** Refreshes the replicas, the transactions and the waits, which do not need every poll. */
+    /** Refreshes the replicas, the options of commands, the transactions and the waits, which do not need every poll. */
     private void refreshSlowParts(SpaceClient space, Answer.Figures figures) throws Exception {
         if (round % 5 == 0) {
             replicas = spaceDirectory.replicas(name);
+            commandOptions = spaceDirectory.commandOptions();
             transactions = figures.transactions() == 0
                     ? List.of()
                     : new TransactionInspector(space, names, figures.nowMillis()).notable();
