@@ -250,7 +250,7 @@ class SpaceListenerTest {
     static class Hanging {
         final Queue<Integer> started = new ConcurrentLinkedQueue<>();
 
-        @SpaceListener(threads = 4, atATime = 2, per = "customer", timeout = "${limit}", attempts = 1)
+        @SpaceListener(threads = 4, atATime = 2, per = "customer", timeout = "${shipping.timeout}", attempts = 1)
         void ship(Order order) throws InterruptedException {
             started.add(order.id());
             new CountDownLatch(1).await();
@@ -259,7 +259,7 @@ class SpaceListenerTest {
 
     @Test
     void atATime_limitsEachValueOfTheField() {
-        try (var context = Applications.inMemory(Hanging.class, "limit=1h", "gridspace.grace=0s")) {
+        try (var context = Applications.inMemory(Hanging.class, "shipping.timeout=1h", "gridspace.grace=0s")) {
             Queue<Integer> started = context.getBean(Hanging.class).started;
             context.getBean(TypedSpace.class)
                     .writeAll(
@@ -274,7 +274,7 @@ class SpaceListenerTest {
 
     @Test
     void timeout_listenerHangs_failsTheAttempt() {
-        try (var context = Applications.inMemory(Hanging.class, "limit=50ms")) {
+        try (var context = Applications.inMemory(Hanging.class, "shipping.timeout=50ms")) {
             TypedSpace space = context.getBean(TypedSpace.class);
             space.write(new Order(1), FOREVER);
 

@@ -2,6 +2,7 @@ package org.gridspace.admin.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,9 +21,9 @@ import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClaimRequest.Release.Kind;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Draws spaces with many entries and classes, and compares each number of their queues with the space's own counts. */
 class TrueNumbersTest {
@@ -132,27 +133,28 @@ class TrueNumbersTest {
         }
     }
 
-    @ParameterizedTest(name = "seed {0}: {1} entries in {2} classes")
-    @CsvSource({"1, 3000, 4", "2, 7000, 1", "3, 30000, 1", "4, 40000, 6", "5, 40000, 300", "6, 20000, 1100"})
-    void numbers_ofSmallSpaces_areExactOrWithinTheirErrors(long seed, int entries, int classCount) {
-        drawAndCheck(seed, entries, classCount);
+    /** Returns seeds with the numbers of entries and classes. The large spaces belong to the runs with all seeds. */
+    static Stream<Arguments> spaces() {
+        Stream<Arguments> small = Stream.of(
+                arguments(1, 3_000, 4),
+                arguments(2, 7_000, 1),
+                arguments(3, 30_000, 1),
+                arguments(4, 40_000, 6),
+                arguments(5, 40_000, 300),
+                arguments(6, 20_000, 1_100));
+        Stream<Arguments> large = Stream.of(
+                arguments(11, 1_000_000, 1),
+                arguments(12, 1_000_000, 1),
+                arguments(13, 1_000_000, 3),
+                arguments(14, 1_000_000, 40),
+                arguments(15, 1_000_000, 2_000),
+                arguments(16, 100_000, 2_000));
+        return Boolean.getBoolean("gridspace.test.sample") ? small : Stream.concat(small, large);
     }
 
-    @DisabledIfSystemProperty(named = "gridspace.test.sample", matches = "true")
     @ParameterizedTest(name = "seed {0}: {1} entries in {2} classes")
-    @CsvSource({
-        "11, 1000000, 1",
-        "12, 1000000, 1",
-        "13, 1000000, 3",
-        "14, 1000000, 40",
-        "15, 1000000, 2000",
-        "16, 100000, 2000"
-    })
-    void numbers_ofLargeSpaces_areExactOrWithinTheirErrors(long seed, int entries, int classCount) {
-        drawAndCheck(seed, entries, classCount);
-    }
-
-    private void drawAndCheck(long seed, int entries, int classCount) {
+    @MethodSource("spaces")
+    void numbers_ofRandomSpaces_areExactOrWithinTheirErrors(long seed, int entries, int classCount) {
         var random = new Random(seed);
         double[] shares =
                 random.doubles(classCount).map(each -> Math.pow(each, 6)).toArray();
