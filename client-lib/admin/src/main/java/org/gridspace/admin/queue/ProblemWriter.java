@@ -73,7 +73,7 @@ final class ProblemWriter {
             case POISON -> failed(symptom, " keeps failing", " keep failing");
             case BACKOFF ->
                 entries + (isOne ? " still waits" : " still wait")
-                        + " for a retry after failures that ended "
+                        + " for a retry after a series of failures that ended "
                         + time(queue.since(figures.attempts().endedMillis())) + " ago.";
             case DEAD -> failed(symptom, " is dead", " are dead");
             case FULL -> throw new IllegalArgumentException("a full space is no finding of a queue");
@@ -140,6 +140,7 @@ final class ProblemWriter {
                             ? "#" + main.entry() + " has been failing for " + longest + "."
                             : "");
             boolean isQuoted = symptom.cause() != QueueCause.BACKOFF;
+            sentences.add(isQuoted ? "" : "The end of that series does not prove that these entries will succeed.");
             symptom.parts().forEach(part -> sentences.add(queue.evidence(part, isQuoted)));
         }
         return sentences;
@@ -176,11 +177,12 @@ final class ProblemWriter {
                 "If the cause is gone, retry with " + retry
                         + ". Otherwise correct the program, or edit or remove the entry.";
             case BACKOFF ->
-                "Retry them now with " + retry + ", or wait up to "
+                "If their cause is gone, retry them now with " + retry
+                        + ". An entry that fails in its last attempt is dead. Otherwise wait up to "
                         + time(figures.attempts().dueMillis() - queue.nowMillis()) + ".";
             case DEAD ->
                 "No program receives a dead entry until you revive it with " + revive
-                        + ". You can also edit or remove it.";
+                        + ", which applies to all dead entries of the class. In the console, you can also revive, edit or remove some of them.";
             case FULL -> throw new IllegalArgumentException("a full space is no finding of a queue");
         };
     }

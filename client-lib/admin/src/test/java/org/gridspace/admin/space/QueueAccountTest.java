@@ -511,7 +511,7 @@ class QueueAccountTest {
         failAll(8);
         claim(ORDERS).commit(List.of());
 
-        assertProblem("backoff", "or wait up to 5");
+        assertProblem("backoff", "wait up to 5");
         assertThat(after(Duration.ofSeconds(3_550)).problems()).isEmpty();
     }
 

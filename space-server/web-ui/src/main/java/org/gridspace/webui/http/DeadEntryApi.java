@@ -35,7 +35,7 @@ final class DeadEntryApi {
     record Page(String spaceId, List<Group> groups, long reached, boolean end) {}
 
     /**
-     * The dead entries with one reason, or with one cause and the reason of the newest.
+     * The dead entries with one reason, or with one cause and their most frequent reason.
      *
      * @param diedMillis the time of each entry's death; 0 if unknown
      * @param messages the same entries by their messages
@@ -91,7 +91,11 @@ final class DeadEntryApi {
                         same.stream().map(Death::entry).toList()))
                 .toList();
         return new Group(
-                deaths.getLast().reason(),
+                grouped(deaths, Death::reason)
+                        .max(Comparator.comparingInt(List::size))
+                        .orElseThrow()
+                        .getLast()
+                        .reason(),
                 deaths.getLast().cause(),
                 deaths.stream().map(Death::entry).toList(),
                 deaths.stream().map(Death::millis).toList(),

@@ -172,7 +172,11 @@ class DeadEntryApiTest {
                 .groups();
 
         String invalid = "java.io.IOException: 400: card … is invalid";
-        assertThat(groups).hasSize(1);
+        assertThat(groups)
+                .singleElement()
+                .extracting(DeadEntryApi.Group::reason)
+                .asString()
+                .contains("503");
         assertThat(groups.get(0).messages())
                 .extracting(DeadEntryApi.Message::pattern, DeadEntryApi.Message::entries)
                 .containsExactly(

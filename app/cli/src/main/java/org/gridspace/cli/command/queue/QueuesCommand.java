@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "queues",
         header = "List, pause, limit or mend the queues of a space.",
         description = {
-            "Sample SPACE, or all registered spaces, for one second. Print any problems, what the entries of each class wait for, and the"
+            "Inspect SPACE, or all registered spaces. Print any problems, what the entries of each class wait for, and the"
                     + " schedules. Exit with 4 if a registered space does not respond. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
         },
         subcommands = {
