@@ -130,11 +130,15 @@ class UnusualMachineIT {
         String hide = "hide() { for each; do mount --bind /dev/null $each; done; }; ";
         program.command().addAll(0, List.of("unshare", "--mount", "bash", "-c", hide + change + " \"$@\"", "bash"));
 
-        assertThat(JavaProgram.run(program, root).lines())
-                .contains(
-                        "same as on a thread: true",
-                        "services are closed: true",
-                        "isolated: " + !change.contains("bwrap"));
+        boolean isIsolated = !change.contains("bwrap");
+
+        List<String> lines = JavaProgram.run(program, root).lines();
+
+        assertThat(lines)
+                .contains("same as on a thread: true", "services are closed: " + isIsolated, "isolated: " + isIsolated);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("not isolated from this machine"))
+                .hasSize(isIsolated ? 0 : 1);
     }
 
     /** Copies a file or a tree, if it exists, and replaces symbolic links with their targets. */
