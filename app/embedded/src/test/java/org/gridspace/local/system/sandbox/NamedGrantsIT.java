@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.gridspace.failure.GridException;
@@ -139,7 +140,9 @@ class NamedGrantsIT {
             try (Grid grid = Grid.local(options.build());
                     GridExecutor pool = grid.executor("grants")) {
                 System.out.println("result " + pool.submit(() -> 6 * 7).get());
-            } catch (ExecutionException | GridException e) {
+            } catch (ExecutionException
+                    | GridException
+                    | RejectedExecutionException e) { // the worker may refuse before submit
                 System.out.println("refused " + e);
             }
         }
