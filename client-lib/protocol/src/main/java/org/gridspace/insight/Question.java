@@ -1,5 +1,7 @@
 package org.gridspace.insight;
 
+import java.util.List;
+
 /** A read-only query that an inspection client sends to a space. Immutable. */
 public sealed interface Question {
     /** Maximum number of rows in one result. */
@@ -95,7 +97,7 @@ public sealed interface Question {
     record Term() implements Question {}
 
     /** Stands for a query that only the previous release sends. The space refuses it, and keeps the session. */
-    record Retired() implements Question {}
+    record Retired(int kind, List<Long> arguments) implements Question {}
 
     /** Lists the pauses and limits of classes. Result: {@link Answer.Throttles}. */
     record Throttles() implements Question {}

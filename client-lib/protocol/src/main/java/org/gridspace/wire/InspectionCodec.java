@@ -125,12 +125,10 @@ final class InspectionCodec {
             case 8 -> new Question.Clients(in.number());
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
-            case 20, 23, 25 -> new Question.Retired();
-            case 21 -> {
-                in.number(); // the type
-                in.number(); // the entry after which to continue
-                yield new Question.Retired();
-            }
+            case 20 -> new Question.Retired(20, List.of());
+            case 23 -> new Question.Retired(23, List.of());
+            case 25 -> new Question.Retired(25, List.of());
+            case 21 -> new Question.Retired(21, List.of(in.number(), in.number()));
             case 22 -> new Question.Consumption(count(in), count(in));
             case 24 -> new Question.Deaths(count(in), in.number());
             case 27 -> new Question.Accounts(count(in));

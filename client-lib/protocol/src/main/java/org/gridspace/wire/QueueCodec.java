@@ -9,8 +9,9 @@ final class QueueCodec {
     private QueueCodec() {}
 
     static void write(Question question, WireWriter out) {
-        if (question instanceof Question.Retired) {
-            out.u8(20);
+        if (question instanceof Question.Retired retired) {
+            out.u8(retired.kind());
+            retired.arguments().forEach(out::number);
         } else if (question instanceof Question.Consumption consumption) {
             out.u8(22);
             out.number(consumption.type());

@@ -322,7 +322,7 @@ class QueueAccountTest {
 
         assertThatThrownBy(() -> remote.client()
                         .queries()
-                        .look(new Question.Retired(), Answer.class)
+                        .look(new Question.Retired(20, List.of()), Answer.class)
                         .get())
                 .hasMessageContaining("start it with the current jars");
 
