@@ -35,6 +35,10 @@ final class ClaimTable {
         claim.phase = phase;
         claim.reply = null;
         count(claim, 1);
+        if (claim.lane().delayed == claim) {
+            claim.lane().delayed = null;
+            claim.lane().wakeIfIdle();
+        }
         if (phase != Phase.SETTLING && claim.lane().awaited == claim) {
             claim.lane().awaited = null;
             claim.lane().wakeIfIdle();

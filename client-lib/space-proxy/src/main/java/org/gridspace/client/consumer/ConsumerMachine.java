@@ -189,6 +189,9 @@ public final class ConsumerMachine {
         if (claim.isCommit()) {
             admission.rule.onCommit();
         }
+        if (claim.isCommit() && !hasLeft && claim.phase == Phase.SETTLING) {
+            claim.lane().delayed = claim;
+        }
         if (claim.isFinished) {
             claim.isFinished = false;
             window.onFinished(runner.slots(), resultBytes, reply);
@@ -375,9 +378,12 @@ public final class ConsumerMachine {
         return runner::flush;
     }
 
-    /** No request may overtake the entries that are on their way back, or their order would change. */
+    /**
+     * No request may overtake the entries that are on their way back, or their order would change. Nor may it overtake a commit,
+     * or the consumer would hold an entry that it cannot start.
+     */
     private @Nullable Runnable request(Lane lane) {
-        if (lane.request != null || refill != null || claims.returning > 0) {
+        if (lane.request != null || refill != null || claims.returning > 0 || lane.delayed != null) {
             return null;
         } else if (state == State.ALONE) {
             return isAlone(0) && requests == 0 && admission.solo == null && nextEntry(lane) == null

@@ -23,6 +23,10 @@ public abstract class Lane {
     @Nullable
     OpenClaim awaited;
 
+    /** The latest claim whose commit had to wait for a type ID, until that commit is answered. */
+    @Nullable
+    OpenClaim delayed;
+
     /** The latest action, if any lane could have performed it. */
     @Nullable
     Runnable sharedAction;

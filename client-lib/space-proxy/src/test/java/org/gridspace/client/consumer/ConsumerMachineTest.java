@@ -13,9 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.gridspace.client.consumer.ConsumerEffects.Send;
 import org.gridspace.failure.GridException;
 import org.gridspace.insight.Answer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests orders of events that a real space produces only by chance. The consumer has two slots, and the test sets the time. */
 class ConsumerMachineTest {
@@ -29,6 +32,7 @@ class ConsumerMachineTest {
     private ConsumerMachine machine = machineWith(new ClaimWindow(ClaimWindow.Route.WORKERS, true, () -> 0));
     private long nowNanos;
     private int firstThatFits;
+    private CompletableFuture<Void> delayedCommit;
 
     private ConsumerMachine machineWith(ClaimWindow window) {
         return machineWith(window, 0);
@@ -97,6 +101,25 @@ class ConsumerMachineTest {
         }
 
         assertThat(requests).extracting(request -> request.further).containsExactly(3, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void request_whileACommitWaitsForATypeId_doesNotOvertakeIt(ClaimWindow.Route route) {
+        machine = machineWith(new ClaimWindow(route, false, () -> 0));
+        machine.next(lane, nowNanos).run();
+        answerLatestRequest(route == ClaimWindow.Route.THREADS ? new int[] {1} : new int[] {1, 2});
+        runUntilIdle();
+        delayedCommit = new CompletableFuture<>();
+        claims.get(1).accept(new Verdict.Handled(List.of()));
+        machine.next(lane, nowNanos).run();
+
+        assertThat(machine.next(lane, nowNanos) instanceof Send).isFalse();
+
+        delayedCommit.complete(null);
+        machine.onReplied(claims.get(1));
+        assertThat(machine.next(lane, nowNanos)).isInstanceOf(Send.class);
+        assertThat(requests).hasSize(2);
     }
 
     @Test
@@ -298,7 +321,7 @@ class ConsumerMachineTest {
             CompletableFuture<?> answer = isCommit() && facts.entryId() < firstThatFits
                     ? CompletableFuture.failedFuture(new IllegalStateException("the results exceed a limit"))
                     : CompletableFuture.completedFuture(null);
-            machine.onSent(this, answer, 0, true);
+            machine.onSent(this, delayedCommit == null ? answer : delayedCommit, 0, delayedCommit == null);
             machine.onReplied(this);
         }
 
