@@ -2,11 +2,14 @@ package org.gridspace.client;
 
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.PackedTemplate;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Row;
 import org.gridspace.wire.LeaseKind;
 
 /**
@@ -26,41 +29,55 @@ public final class Renewals {
      * @param leaseMillis the new lease duration from now, in milliseconds; at least 1
      */
     public static void renewAll(SpaceClient client, Entry template, long leaseMillis) {
-        forEach(client, template, item -> renew(client, item, leaseMillis));
+        client.contentsPacked(
+                        List.of(new PackedTemplate(client.pack(template))), MATCH_SET_LEASE_MILLIS, Long.MAX_VALUE, 0)
+                .thenAccept(contents -> renewFrom(client, contents, contents.first(), leaseMillis));
     }
 
-    /** Like {@link #renewAll}, but removes the entries that are no longer needed. One that cannot be unpacked expires. */
+    private static void renewFrom(
+            SpaceClient client, MatchSetPager contents, MatchSetPager.Page page, long leaseMillis) {
+        page.items().forEach(item -> renew(client, item.entryId(), leaseMillis));
+        if (!page.last() && !page.items().isEmpty()) {
+            contents.pageAfter(page.items().getLast().entryId())
+                    .thenAccept(next -> renewFrom(client, contents, next, leaseMillis));
+        }
+    }
+
+    /**
+     * Asynchronously renews the entries of a class that are still needed, and removes the others, without fetching their large
+     * values. One that cannot be unpacked expires. The space scans the whole class, so this suits few, large entries.
+     *
+     * @param field the name of the field that selects the entries by having the given value
+     * @param isNeeded receives each entry with null in place of its large values
+     */
     @SuppressWarnings("checkstyle:IllegalCatch") // unpacking declares Exception
     public static <E extends Entry> void renewOrRemove(
-            SpaceClient client, E template, long leaseMillis, Predicate<E> isNeeded) {
-        forEach(client, template, item -> {
-            try {
-                if (isNeeded.test(client.<E>unpack(item.entry()))) {
-                    renew(client, item, leaseMillis);
-                } else {
-                    new SpaceLease(client, LeaseKind.ENTRY, item.entryId(), 0).cancelAsync();
+            SpaceClient client, Class<E> type, String field, Object value, long leaseMillis, Predicate<E> isNeeded) {
+        var test = new Filter.Test(
+                field, Filter.Comparison.IS, SpaceClients.codec().encode(value));
+        client.queries().rows(new Filter(type.getName(), List.of(test))).thenAccept(rows -> {
+            for (Row row : rows) {
+                try {
+                    if (isNeeded.test(client.<E>unpack(withoutLargeValues(type, row)))) {
+                        renew(client, row.entry(), leaseMillis);
+                    } else {
+                        client.queries().leaseOf(row.entry()).cancelAsync();
+                    }
+                } catch (Exception e) {
+                    System.getLogger(Renewals.class.getName()).log(Level.DEBUG, "Not renewing an unreadable entry", e);
                 }
-            } catch (Exception e) {
-                System.getLogger(Renewals.class.getName()).log(Level.DEBUG, "Not renewing an unreadable entry", e);
             }
         });
     }
 
-    private static void renew(SpaceClient client, MatchSetPager.Item item, long leaseMillis) {
-        LeaseCalls.renew(client, LeaseKind.ENTRY, item.entryId(), leaseMillis, null);
+    private static PackedEntry withoutLargeValues(Class<? extends Entry> type, Row row) {
+        byte[][] values = row.cells().stream()
+                .map(cell -> cell.isWhole() ? cell.shown() : null)
+                .toArray(byte[][]::new);
+        return new PackedEntry(SpaceClients.codec().typeOf(type), PackedFields.pack(values));
     }
 
-    private static void forEach(SpaceClient client, Entry template, Consumer<MatchSetPager.Item> action) {
-        client.contentsPacked(
-                        List.of(new PackedTemplate(client.pack(template))), MATCH_SET_LEASE_MILLIS, Long.MAX_VALUE, 0)
-                .thenAccept(contents -> forEach(contents, contents.first(), action));
-    }
-
-    private static void forEach(MatchSetPager contents, MatchSetPager.Page page, Consumer<MatchSetPager.Item> action) {
-        page.items().forEach(action);
-        if (!page.last() && !page.items().isEmpty()) {
-            long last = page.items().get(page.items().size() - 1).entryId();
-            contents.pageAfter(last).thenAccept(next -> forEach(contents, next, action));
-        }
+    private static void renew(SpaceClient client, long entryId, long leaseMillis) {
+        LeaseCalls.renew(client, LeaseKind.ENTRY, entryId, leaseMillis, null);
     }
 }

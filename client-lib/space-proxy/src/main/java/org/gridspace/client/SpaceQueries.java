@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,9 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.EncodedTemplate;
 import org.gridspace.vocabulary.EventKind;
@@ -61,6 +64,21 @@ public final class SpaceQueries {
         }
         return new SimpleCall<>(Reply.Told.class, (Reply.Told told, long sent) -> hopedFor.cast(told.answer()))
                 .send(session, 0, sequence -> new Request.Ask(sequence, question));
+    }
+
+    /** Lists all entries that match a filter, newest first, with only the first bytes of each value. */
+    public CompletableFuture<List<Row>> rows(Filter filter) {
+        return rowsBefore(filter, 0, new ArrayList<>());
+    }
+
+    private CompletableFuture<List<Row>> rowsBefore(Filter filter, long entry, List<Row> rows) {
+        return look(new Question.Browse(filter, entry, true, Question.MOST_LINES), Answer.Page.class)
+                .thenCompose(page -> {
+                    rows.addAll(page.rows());
+                    return page.end()
+                            ? CompletableFuture.completedFuture(rows)
+                            : rowsBefore(filter, page.reached(), rows);
+                });
     }
 
     /** Returns the accounts of all of the user's classes, for which it asks page by page. */

@@ -48,6 +48,8 @@ class FixedLimitsTest {
     public static final class Marker implements Entry {
         private static final long serialVersionUID = 1L;
         public Integer number;
+        public String group;
+        public byte[] body;
     }
 
     /** Requests nothing until the test does. */
@@ -213,5 +215,28 @@ class FixedLimitsTest {
         Renewals.renewAll(client, new Marker(), LONG.toMillis());
 
         await().atMost(PATIENCE).until(() -> renewals.get() == 12_000);
+    }
+
+    @Test
+    void renewOrRemove_ofSeveralPages_decidesOnEachWithoutFetchingItsBody() {
+        for (int number = 0; number < 900; number++) {
+            var marker = new Marker();
+            marker.number = number;
+            marker.group = number < 600 ? "own" : "other";
+            marker.body = new byte[10_000];
+            space.write(marker, LONG);
+        }
+
+        Renewals.<Marker>renewOrRemove(
+                client,
+                Marker.class,
+                "group",
+                "own",
+                LONG.toMillis(),
+                each -> each.body == null && each.number % 2 == 0);
+
+        await().atMost(PATIENCE)
+                .until(() -> renewals.get() == 300
+                        && space.contents(Query.of(Marker.class)).count() == 600);
     }
 }

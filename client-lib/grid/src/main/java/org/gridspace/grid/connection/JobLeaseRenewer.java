@@ -3,6 +3,7 @@ package org.gridspace.grid.connection;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,7 +44,7 @@ final class JobLeaseRenewer {
 
     private final SharedEntry shared = new SharedEntry();
     private final TaskAttempt attempts = new TaskAttempt();
-    private final TaskCheckpoint checkpoints = new TaskCheckpoint();
+    private final UUID jobId;
     private final JobLifecycle tasks;
     private DualClockTime sharedRenewed = DualClockTime.now(); // confined to the lease thread
 
@@ -87,7 +88,7 @@ final class JobLeaseRenewer {
         this.tasks = job.lifecycle();
         shared.job = job.id();
         attempts.job = job.id();
-        checkpoints.job = job.id();
+        jobId = job.id();
     }
 
     /** Starts renewing leases on the lease thread, until {@link #cancelAll} is called. */
@@ -131,7 +132,9 @@ final class JobLeaseRenewer {
             Renewals.renewAll(client, attempts, SHARED_LEASES * leaseMillis);
             Renewals.renewOrRemove(
                     client,
-                    checkpoints,
+                    TaskCheckpoint.class,
+                    "job",
+                    jobId,
                     SHARED_LEASES * leaseMillis,
                     each -> each.task != null && tasks.task(each.task) != null);
         }

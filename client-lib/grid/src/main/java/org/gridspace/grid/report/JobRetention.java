@@ -1,6 +1,5 @@
 package org.gridspace.grid.report;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -8,9 +7,8 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.TypeCount;
-import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
-import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
 import org.gridspace.job.ElementCountEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.LogEntry;
@@ -102,15 +100,8 @@ final class JobRetention {
         byte[] id = FieldValueTextConverter.parse(UUID.class.getName(), job.toString());
         var filter =
                 new Filter(TimingEntry.class.getName(), List.of(new Filter.Test("ofJob", Filter.Comparison.IS, id)));
-        return idsBefore(filter, 0, new ArrayList<>());
-    }
-
-    private CompletableFuture<List<Long>> idsBefore(Filter filter, long entry, List<Long> ids) {
         return client.queries()
-                .look(new Question.Browse(filter, entry, true, Question.MOST_LINES), Answer.Page.class)
-                .thenCompose(page -> {
-                    page.rows().forEach(row -> ids.add(row.entry()));
-                    return page.end() ? CompletableFuture.completedFuture(ids) : idsBefore(filter, page.reached(), ids);
-                });
+                .rows(filter)
+                .thenApply(rows -> rows.stream().map(Row::entry).toList());
     }
 }
