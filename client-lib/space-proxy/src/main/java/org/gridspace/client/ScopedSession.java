@@ -100,6 +100,19 @@ public final class ScopedSession implements AutoCloseable {
         return ready;
     }
 
+    /** Runs an action, on any thread, if a type ID stands for the given class. The space is asked once for each class. */
+    public void ifOfClass(int typeId, Class<? extends Entry> type, Runnable action) {
+        session.typeIds()
+                .with(
+                        SpaceClients.codec().typeOf(type),
+                        id -> {
+                            if (id == typeId) {
+                                action.run();
+                            }
+                        },
+                        _ -> {});
+    }
+
     /** Returns whether the session has ended or is ending, in which case all requests are refused. */
     public boolean isOver() {
         return session.isClosed();

@@ -132,6 +132,7 @@ class HeapGatewayTest {
                 new ResultAssembler(client.blobClient(), threads, false, null),
                 new OutputForwarder(entry, "worker", new OutputForwarderTest.Paper(false)),
                 new BlockedTaskDetector(() -> 0, () -> false, () -> {}, () -> {}),
+                () -> {},
                 threads);
         gateways.add(gateway);
         var spaces = new PipeSpaceFactory();

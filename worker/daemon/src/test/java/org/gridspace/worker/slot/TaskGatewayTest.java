@@ -195,6 +195,7 @@ class TaskGatewayTest {
                 result,
                 outputForwarder,
                 new BlockedTaskDetector(() -> 0, () -> false, () -> {}, () -> {}),
+                () -> {},
                 writers);
         gateway.begin(pipe);
         return gateway;
