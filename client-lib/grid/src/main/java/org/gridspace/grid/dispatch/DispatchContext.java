@@ -72,6 +72,9 @@ public interface DispatchContext {
     /** Returns the keys of the owners that are known to have a checkpoint of a task. */
     Set<String> checkpointOwners(DispatchedTask task);
 
+    /** Prints a line for the program's user. May block. */
+    void print(String line);
+
     /** Releases a result that will not be read. May block. */
     void discard(TaskResultEntry result);
 

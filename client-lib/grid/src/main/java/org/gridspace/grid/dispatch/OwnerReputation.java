@@ -20,6 +20,7 @@ final class OwnerReputation {
 
     private final Owner owner;
     private final Function<Owner, @Nullable OwnerRecord> records;
+    private final boolean wasSuspectAtStart;
     private int agreed;
     private int streak;
     private int outvoted;
@@ -28,6 +29,7 @@ final class OwnerReputation {
     OwnerReputation(Owner owner, Function<Owner, @Nullable OwnerRecord> records) {
         this.records = records;
         this.owner = owner;
+        this.wasSuspectAtStart = isSuspect();
     }
 
     Owner owner() {
@@ -74,6 +76,7 @@ final class OwnerReputation {
     public String toString() {
         String line =
                 owner + ": matching results: " + agreed + (outvoted == 0 ? "" : ", outvoted results: " + outvoted);
+        line += wasSuspectAtStart ? ", treated as outvoted from the start because of its record" : "";
         line += isExcluded() ? ", excluded from further tasks" : "";
         return line + (unchecked == 0 ? "" : ", results accepted without a check: " + unchecked);
     }

@@ -36,6 +36,9 @@ final class TaskScheduler {
      */
     private static final int MAX_AWAITING_WORKER = 200;
 
+    /** The time for which tasks may lack an owner before the program is told. */
+    static final long SILENT_WAIT_MILLIS = 30_000;
+
     private final Scheduling scheduling;
     private final WorkerSelector selector;
     private final QuorumStats quorumStats;
@@ -54,6 +57,8 @@ final class TaskScheduler {
 
     private final Set<TaskState> started = new LinkedHashSet<>();
     private final Set<TaskState> awaitingWorker = new LinkedHashSet<>();
+    private long lackOfOwnersSinceMillis = -1;
+    private boolean hasReportedLack;
 
     /**
      * Creates a scheduler without tasks.
@@ -203,7 +208,7 @@ final class TaskScheduler {
             queued.remove();
         }
         for (TaskState task : List.copyOf(started)) {
-            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task), selector::isExcluded)) {
+            if (!task.isDecided() && task.isQuorumUnreachable(now, selector.hasEligible(task), selector::owner)) {
                 quorumStats.undecided();
                 fail(
                         task,
@@ -214,6 +219,27 @@ final class TaskScheduler {
             task.assignments().stream()
                     .filter(assignment -> !assignment.isAnswered())
                     .forEach(assignment -> reconsider(task, assignment, now));
+        }
+        if (scheduling.needs().quorum() > 1) {
+            reportLackOfOwners(now);
+        }
+    }
+
+    /** Tells the program once for each period in which tasks lack an owner, because that wait may have no end. */
+    private void reportLackOfOwners(long now) {
+        TaskState lacking = awaitingWorker.stream()
+                .filter(task -> task.needsAssignment() && !selector.hasEligible(task))
+                .findFirst()
+                .orElse(null);
+        if (lacking == null || lackOfOwnersSinceMillis < 0) {
+            lackOfOwnersSinceMillis = lacking == null ? -1 : now;
+            hasReportedLack = false;
+        } else if (!hasReportedLack && now - lackOfOwnersSinceMillis >= SILENT_WAIT_MILLIS) {
+            hasReportedLack = true;
+            String line = "The quorum of " + scheduling.needs().quorum() + " lacks an owner for "
+                    + lacking.dispatchedTask().label() + ": each available owner already has that task, is excluded,"
+                    + " or has continued it too often. Start a worker of a further owner";
+            threads.execute(() -> context.print(line));
         }
     }
 

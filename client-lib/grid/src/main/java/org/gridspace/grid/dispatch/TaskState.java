@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.gridspace.job.Owner;
 import org.gridspace.job.Scheduling;
 import org.gridspace.task.TaskCheckpoint;
 import org.jspecify.annotations.Nullable;
@@ -120,11 +120,8 @@ final class TaskState {
 
     /** Returns whether an owner has continued so often that the task no longer relies on it. */
     boolean isOverdue(OwnerReputation owner) {
-        return isOverdue(owner.owner());
-    }
-
-    private boolean isOverdue(Owner owner) {
-        return order.continuationsBy(owner) >= TaskSupervisor.MAX_CONTINUATIONS && !context.trusts(owner);
+        return order.continuationsBy(owner.owner()) >= TaskSupervisor.MAX_CONTINUATIONS
+                && !context.trusts(owner.owner());
     }
 
     void addWork(long millis) {
@@ -260,9 +257,9 @@ final class TaskState {
      * for some time.
      *
      * @param hasMore whether an eligible worker exists whose owner is not overdue
-     * @param isExcluded tells by an owner's key whether the owner gets no more tasks
+     * @param owners returns the owner with a given key, if it has made an offer
      */
-    boolean isQuorumUnreachable(long nowMillis, boolean hasMore, Predicate<String> isExcluded) {
+    boolean isQuorumUnreachable(long nowMillis, boolean hasMore, Function<String, Optional<OwnerReputation>> owners) {
         long beyond = ballots().count() - scheduling.needs().quorum();
         boolean isAwaited = assignments.size() >= scheduling.needs().quorum() // these may outvote all earlier results
                 || assignments.stream()
@@ -278,18 +275,20 @@ final class TaskState {
             stuckSinceMillis = nowMillis;
             workedUntilStuckMillis = workedMillis;
         }
-        return hasMore || nowMillis - stuckSinceMillis > patienceMillis(beyond == 0 ? 20_000 : 2_000, isExcluded);
+        return hasMore || nowMillis - stuckSinceMillis > patienceMillis(beyond == 0 ? 20_000 : 2_000, owners);
     }
 
     /** Returns how long to wait for a further owner. The more work a failure would waste, the longer that is. */
-    private long patienceMillis(long leastMillis, Predicate<String> isExcluded) {
+    private long patienceMillis(long leastMillis, Function<String, Optional<OwnerReputation>> owners) {
         List<String> voters =
                 ballots().map(ballot -> checkpointOwnerAt(ballot.from)).toList();
-        List<String> mayResume = checkpointOwners().stream()
+        List<Optional<OwnerReputation>> mayResume = checkpointOwners().stream()
                 .filter(owner -> !owner.equals(TaskCheckpoint.SHARED)) // from a run without a quorum
-                .filter(owner -> !voters.contains(owner) && !isExcluded.test(owner))
+                .filter(owner -> !voters.contains(owner))
+                .map(owners)
+                .filter(owner -> owner.filter(OwnerReputation::isExcluded).isEmpty())
                 .toList();
-        int factor = mayResume.stream().anyMatch(key -> isOverdue(new Owner(key, key))) ? OVERDUE_FACTOR : 1;
+        int factor = mayResume.stream().flatMap(Optional::stream).anyMatch(this::isOverdue) ? OVERDUE_FACTOR : 1;
         return Math.max(factor * workedUntilStuckMillis, mayResume.isEmpty() ? leastMillis : ABSENCE_MILLIS);
     }
 

@@ -32,7 +32,6 @@ final class VoteRecorder {
     private final LongSupplier wallClock;
     private final Executor threads;
     private volatile Map<String, OwnerRecord> records = Map.of();
-    private volatile boolean hasUnsaved;
     private Votes recent = new Votes();
     private CompletableFuture<?> lastSync = CompletableFuture.completedFuture(null);
     private long syncedAtMillis;
@@ -105,9 +104,7 @@ final class VoteRecorder {
 
     /** Starts to save the new votes. The future completes normally when that has succeeded or failed. */
     CompletableFuture<?> flush() {
-        if (!recent.isEmpty() || hasUnsaved) {
-            startSync();
-        }
+        startSync();
         return lastSync;
     }
 
@@ -126,12 +123,10 @@ final class VoteRecorder {
 
     private void sync(VoteHistoryFile to, Votes votes) {
         unsaved.addAll(votes);
-        hasUnsaved = !unsaved.isEmpty();
         try {
             long now = wallClock.getAsLong();
             VoteHistory history = unsaved.isEmpty() ? to.read(now) : to.update(now, unsaved::addTo);
             unsaved = new Votes();
-            hasUnsaved = false;
             history.records().stream()
                     .filter(this::isNewlyExcluded)
                     .forEach(each -> LOG.log(Level.WARNING, each.says()));

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -199,10 +200,9 @@ final class WorkerSelector {
                 .orElse(null);
     }
 
-    /** Returns whether the owner with the given key has made an offer, and gets no more tasks. */
-    boolean isExcluded(String owner) {
-        OwnerReputation known = owners.get(owner);
-        return known != null && known.isExcluded();
+    /** Returns the owner with the given key, if it has made an offer. */
+    Optional<OwnerReputation> owner(String key) {
+        return Optional.ofNullable(owners.get(key));
     }
 
     boolean hasCapacity() {

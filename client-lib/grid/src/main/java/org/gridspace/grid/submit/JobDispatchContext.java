@@ -46,6 +46,7 @@ public final class JobDispatchContext implements DispatchContext {
     private final CheckpointCopies checkpoints;
     private final Consumer<TaskResultEntry> onContinued;
     private final Consumer<TaskResultEntry> discard;
+    private final Consumer<String> printer;
 
     /** @param onContinued receives the results after which a task continues; may block */
     public JobDispatchContext(
@@ -61,6 +62,7 @@ public final class JobDispatchContext implements DispatchContext {
         this.outage = job.outage();
         this.options = job.options();
         this.discard = discard;
+        this.printer = job::print;
     }
 
     @Override
@@ -197,6 +199,11 @@ public final class JobDispatchContext implements DispatchContext {
     @Override
     public Set<String> checkpointOwners(DispatchedTask task) {
         return checkpoints.ownersOf(task.number());
+    }
+
+    @Override
+    public void print(String line) {
+        printer.accept(line);
     }
 
     @Override

@@ -28,6 +28,7 @@ final class FakeJob implements TaskChannel, DispatchContext {
 
     final List<Sent> sent = new ArrayList<>();
     final List<TaskResultEntry> discarded = new ArrayList<>();
+    final List<String> printed = new ArrayList<>();
     final List<String> workers = new ArrayList<>();
 
     /** The owners that have a checkpoint of task 0. */
@@ -323,6 +324,11 @@ final class FakeJob implements TaskChannel, DispatchContext {
     @Override
     public Set<String> checkpointOwners(DispatchedTask task) {
         return task.number() == 0 ? checkpointOwners : Set.of();
+    }
+
+    @Override
+    public void print(String line) {
+        printed.add(line);
     }
 
     @Override

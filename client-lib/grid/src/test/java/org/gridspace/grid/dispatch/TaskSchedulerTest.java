@@ -71,11 +71,17 @@ class TaskSchedulerTest extends SchedulerScenario {
     void record_ofARunThatWasKilled_makesTheNextRunAskTheLiarLast() {
         start(2, 0, null, false, "a1", "b1", "c1");
         outvote(0, "a1", "9", "b1", "c1");
+        assertThat(scheduler.quorumReport()).noneMatch(line -> line.contains("from the start"));
 
         start(2, 0, null, false, "a1", "b1", "c1");
         submit(1);
 
         assertThat(job.attempts()).endsWith("1 b1", "1 c1").doesNotContain("1 a1");
+        assertThat(scheduler.quorumReport())
+                .filteredOn(line -> line.contains("from the start"))
+                .singleElement()
+                .asString()
+                .startsWith("a: ");
     }
 
     @Test

@@ -119,6 +119,47 @@ class TimeLimitSchedulingTest extends SchedulerScenario {
     }
 
     @Test
+    void quorum_tooFewOwners_saysSoOnceEachTime() {
+        start(2, 0, null, false, "a1");
+        submit(0);
+        answer(0, "a1", "25");
+        advance(0);
+        advance(TaskScheduler.SILENT_WAIT_MILLIS - 1);
+        assertThat(job.printed).isEmpty();
+
+        advance(1);
+        advance(TaskState.ABSENCE_MILLIS);
+        assertThat(job.printed).singleElement().asString().contains("quorum of 2", "task 0", "further owner");
+
+        scheduler.selector().updateOffers(List.of(offer("b1")));
+        advance(0);
+        scheduler.selector().endOffers();
+        attempt(0, "b1").listener.onLost();
+        settle();
+        advance(0);
+        advance(TaskScheduler.SILENT_WAIT_MILLIS);
+        assertThat(job.printed).hasSize(2);
+    }
+
+    @Test
+    void quorum_onlyOtherOwnerSavesCheckpointsForever_asksForAnOwner_whoseVoteEndsTheTask() {
+        start(2, 0, null, false, "a1", "b1");
+        Task task = submit(0);
+        answer(0, "a1", "25");
+        continueAt(task, "b1", TaskSupervisor.MAX_CONTINUATIONS);
+        assertThat(job.printed).isEmpty();
+
+        continueAt(task, "b1", TaskSupervisor.MAX_CONTINUATIONS);
+        assertThat(job.printed).singleElement().asString().contains("further owner");
+        scheduler.selector().updateOffers(List.of(offer("c1")));
+        advance(0);
+        answer(0, "c1", "25");
+
+        assertThat(task.state()).isEqualTo("25");
+        assertThat(attempt(0, "b1").isStopped).isTrue();
+    }
+
+    @Test
     void quorum_twoQuickLiars_cannotEndALongTaskOfTwoOtherOwners() {
         start(2, 0, null, false, "a1", "b1", "c1", "d1");
         Task task = submit(0);
