@@ -5,27 +5,29 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.LocalTime;
+import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.gridspace.cli.system.KeyFolders;
 import org.gridspace.cli.system.Launched;
+import org.gridspace.cli.system.Machines;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.SpaceClient;
 import org.gridspace.client.Survey;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.failure.TaskFailed;
@@ -56,7 +58,6 @@ import org.gridspace.worker.WorkerNode;
 import org.gridspace.worker.idle.DailyTimeWindow;
 import org.gridspace.worker.idle.RunConditions;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,8 @@ class LongTasksIT {
     private static final int LIMIT_SECONDS = Integer.getInteger("gridspace.test.seconds", 5);
     private static final int STEPS_PER_LIMIT = 50;
     private static final int STEPS = STEPS_PER_LIMIT * Integer.getInteger("gridspace.test.limits", 4);
+    private static final HostPort TRACKER = new HostPort("10.0.0.1", 4160);
+    private static final String SPACE_URL = "jini://" + TRACKER + "/search";
     private static final String POLICY = """
             grant {
                 permission org.gridspace.policy.SandboxPermission "everythingInside";
@@ -79,6 +82,8 @@ class LongTasksIT {
             """;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    private final Map<String, List<String>> machineOf = new HashMap<>();
 
     @TempDir
     private Path folder;
@@ -166,8 +171,24 @@ class LongTasksIT {
         }
     }
 
-    @BeforeEach
-    void start() throws Exception {
+    /** A program that prints the notes with which tasks begin their steps. */
+    static final class Observer {
+        @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test reads these lines
+        public static void main(String[] args) throws Exception {
+            try (Grid grid = Grid.connect(args[0])) {
+                new Survey(((RemoteSpace) grid.space()).client())
+                        .<TaskProgress>watchEntries(
+                                List.of(Query.like(new TaskProgress())),
+                                each -> System.out.println(each.note),
+                                () -> {})
+                        .get();
+                System.out.println("READY observer");
+                new CountDownLatch(1).await();
+            }
+        }
+    }
+
+    private void startInProcess() throws Exception {
         authority = CertificateAuthority.create(
                 new CredentialsDirectory(folder.resolve("admin")),
                 new Member("lab", "admin", Set.of(Role.ADMIN), "admin"),
@@ -200,20 +221,18 @@ class LongTasksIT {
         return folder.resolve(member);
     }
 
-    private WorkerConfig lender(String name, int heapMebibytes) throws Exception {
-        Path policy =
-                Files.writeString(folder.resolve(name + ".policy"), POLICY.formatted(heapMebibytes, LIMIT_SECONDS));
-        GridNetwork network = GridNetwork.loopback(Identity.load(issue(name, Role.LENDER)), tracker.address());
-        return WorkerConfig.of(network, policy).withSlots(1);
+    private Path policy(String name, int heapMebibytes) throws Exception {
+        return Files.writeString(folder.resolve(name + ".policy"), POLICY.formatted(heapMebibytes, LIMIT_SECONDS));
     }
 
-    private String url() {
-        return "jini://" + tracker.address() + "/search";
+    private WorkerConfig lender(String name, int heapMebibytes) throws Exception {
+        GridNetwork network = GridNetwork.loopback(Identity.load(issue(name, Role.LENDER)), tracker.address());
+        return WorkerConfig.of(network, policy(name, heapMebibytes)).withSlots(1);
     }
 
     private Grid connect(String member, Role role) throws Exception {
         return closing(Grid.connect(
-                url(),
+                "jini://" + tracker.address() + "/search",
                 ConnectOptions.builder()
                         .credentials(issue(member, role))
                         .timeout(LONG)
@@ -228,6 +247,7 @@ class LongTasksIT {
 
     @Test
     void timeLimit_failsOnlyATaskWithoutANewCheckpoint() throws Exception {
+        startInProcess();
         WorkerNode attic = closing(WorkerNode.start(lender("attic", 256)));
         GridExecutor pool = job(connect("ada", Role.USER), JobOptions.builder());
 
@@ -240,6 +260,7 @@ class LongTasksIT {
 
     @Test
     void element_ofABatch_neverRestoresTheCheckpointOfAnother() throws Exception {
+        startInProcess();
         closing(WorkerNode.start(lender("attic", 256)));
         GridExecutor pool = job(connect("ada", Role.USER), JobOptions.builder());
 
@@ -249,6 +270,7 @@ class LongTasksIT {
 
     @Test
     void endlessTask_leavesTheSlotToOtherOwners_andStopsAfterTheLendersHours() throws Exception {
+        startInProcess();
         WorkerConfig attic = lender("attic", 256);
         WorkerNode allDay = closing(WorkerNode.start(attic));
         GridFuture<Integer> endless =
@@ -259,34 +281,82 @@ class LongTasksIT {
         assertThat(other.submit(Tasks.endingInAttempt(1)).get(5, MINUTES)).isOne();
 
         allDay.close();
-        LocalTime now = LocalTime.now(Clock.systemDefaultZone());
-        var hours = new DailyTimeWindow(now.minusHours(1), now.plusSeconds(3L * LIMIT_SECONDS));
-        WorkerNode evening = closing(WorkerNode.start(attic.withLending(new MachineSharingSettings(
-                Map.of(), Set.of(), new RunConditions(false, Duration.ZERO, 1, true, hours)))));
-        await().atMost(LONG).until(() -> !evening.suspensionReason().isEmpty());
-        await().atMost(LONG).until(() -> evening.stats().inHand() == 0);
+        WorkerNode evening = holdingATaskInItsLastSeconds(attic, 3L * LIMIT_SECONDS);
+        await().atMost(LONG)
+                .during(Duration.ofSeconds(LIMIT_SECONDS))
+                .until(() ->
+                        !evening.suspensionReason().isEmpty() && evening.stats().inHand() == 0);
         assertThat(endless.isDone()).isFalse();
     }
 
-    private Launched search(Path keys) {
-        return closing(Launched.program(
-                folder,
-                List.of("-Dgridspace.keys=" + keys, "-Dgridspace.cache.directory=" + folder.resolve("cache")),
-                Search.class,
-                url(),
-                String.valueOf(STEPS),
-                String.valueOf(1_000 * LIMIT_SECONDS / STEPS_PER_LIMIT)));
+    /** Starts a lender whose hours end soon, and waits until it has a task. If they end before that, it gets more time. */
+    private WorkerNode holdingATaskInItsLastSeconds(WorkerConfig config, long seconds) throws Exception {
+        LocalDateTime end = LocalDateTime.now(Clock.systemDefaultZone()).plusSeconds(seconds);
+        var hours = new DailyTimeWindow(end.toLocalTime().minusHours(1), end.toLocalTime());
+        WorkerNode lender = closing(WorkerNode.start(config.withLending(new MachineSharingSettings(
+                Map.of(), Set.of(), new RunConditions(false, Duration.ZERO, 1, true, hours)))));
+        long held = await().atMost(LONG)
+                .until(
+                        () -> (long) lender.stats().inHand(),
+                        count -> count > 0
+                                || LocalDateTime.now(Clock.systemDefaultZone()).isAfter(end));
+        if (held > 0) {
+            return lender;
+        }
+        lender.close();
+        return holdingATaskInItsLastSeconds(config, 2 * seconds);
     }
 
-    /** Returns a live list of the notes with which tasks begin their steps. */
-    private List<String> watchSteps() throws Exception {
-        List<String> notes = new CopyOnWriteArrayList<>();
-        SpaceClient client = ((RemoteSpace) connect("observer", Role.ADMIN).space()).client();
-        new Survey(client)
-                .<TaskProgress>watchEntries(
-                        List.of(Query.like(new TaskProgress())), each -> notes.add(each.note), () -> {})
-                .get();
-        return notes;
+    /** Starts a tracker and a space on a simulated network, in which the lender "cellar" is behind a NAT router. */
+    private void startOnMachines() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can make networks");
+        Machines machines = closing(new Machines());
+        for (String name : List.of("admin", "attic", "liar", "router", "cellar")) {
+            machineOf.put(name, machines.add());
+        }
+        Machines.bridge(machineOf.get("admin"), "lan", TRACKER.host());
+        int number = 2;
+        for (String name : List.of("attic", "liar", "router")) {
+            Machines.plug(machineOf.get("admin"), "lan", machineOf.get(name), "10.0.0." + number++);
+        }
+        Machines.hide(machineOf.get("router"), machineOf.get("cellar"));
+        machineOf.put("ada", machineOf.get("admin"));
+
+        var keys = new KeyFolders(folder);
+        keys.found();
+        keys.join("ada", Set.of(Role.USER), TRACKER);
+        for (String name : List.of("attic", "liar", "cellar")) {
+            keys.join(name, Set.of(Role.LENDER), TRACKER);
+        }
+        start("admin", null, "tracker", "--host", TRACKER.host()).awaitReady();
+        start("admin", null, "space", "search", "--host", TRACKER.host()).awaitReady();
+    }
+
+    /** Starts a test program on a member's machine, or a command if {@code main} is null. */
+    private Launched start(String member, Class<?> main, String... args) {
+        List<String> options = List.of(
+                "-Dgridspace.keys=" + folder.resolve(member),
+                "-Dgridspace.home=" + folder.resolve(member + "-home"),
+                "-Dgridspace.cache.directory=" + folder.resolve(member + "-cache"));
+        return closing(Launched.on(machineOf.get(member), folder, options, main, args));
+    }
+
+    private Launched lend(String name, int heapMebibytes) throws Exception {
+        return start(name, null, "node", "--slots=1", "--policy=" + policy(name, heapMebibytes));
+    }
+
+    private void order(String lender, String command) throws Exception {
+        Launched order = start(lender, null, "node", command);
+        assertThat(order.awaitExit(LONG)).as("%s", order.err()).isZero();
+    }
+
+    private Launched search() {
+        return start(
+                "ada",
+                Search.class,
+                SPACE_URL,
+                String.valueOf(STEPS),
+                String.valueOf(1_000 * LIMIT_SECONDS / STEPS_PER_LIMIT));
     }
 
     private static List<String> honest(List<String> steps) {
@@ -307,27 +377,29 @@ class LongTasksIT {
 
     @Test
     @Timeout(value = 40, unit = MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // for the full size
-    void quorum_withALiar_absentLenders_andAKilledMaster_givesTheChecksumOfThreads() throws Exception {
-        List<String> steps = watchSteps();
-        WorkerConfig cellar = lender("cellar", 384);
-        WorkerNode leaving = closing(WorkerNode.start(cellar));
-        WorkerNode attic = closing(WorkerNode.start(lender("attic", 256)));
-        closing(WorkerNode.start(lender("liar", Search.LIARS_MEBIBYTES)));
-        Path ada = issue("ada", Role.USER);
-        Launched killed = search(ada);
+    void quorum_withNat_aLiar_absentLenders_andAKilledMaster_givesTheChecksumOfThreads() throws Exception {
+        startOnMachines();
+        Launched observer = start("admin", Observer.class, SPACE_URL);
+        Launched cellar = lend("cellar", 384);
+        List.of(observer, cellar, lend("attic", 256), lend("liar", Search.LIARS_MEBIBYTES))
+                .forEach(Launched::awaitReady);
+        List<String> steps = observer.out();
+        Path ada = folder.resolve("ada");
+        Launched killed = search();
 
         awaitMoreHonest(steps, STEPS / 2);
-        leaving.close();
+        cellar.signal("TERM");
+        cellar.awaitExit(LONG);
         awaitMoreHonest(steps, STEPS * 2 / 5); // two minutes at the full size
-        closing(WorkerNode.start(cellar));
-        attic.pause(true);
+        lend("cellar", 384).awaitReady();
+        order("attic", "pause");
         awaitMoreHonest(steps, STEPS / 5);
-        attic.pause(false);
+        order("attic", "resume");
         await().atMost(Launched.LONGEST).until(() -> !outvotedAt(ada).isEmpty());
         killed.kill();
         killed.awaitExit(LONG);
         assertThat(killed.out()).isEmpty();
-        Launched resumed = search(ada);
+        Launched resumed = search();
 
         assertThat(resumed.awaitExit(Launched.LONGEST)).as("%s", resumed.err()).isZero();
         long checksum = LongStream.range(0, Search.TASKS)
@@ -340,6 +412,11 @@ class LongTasksIT {
         assertThat(resumed.out()).containsExactly(String.valueOf(checksum));
         assertThat(steps).anyMatch(step -> step.startsWith("liar")).doesNotContain("foreign checkpoint");
         assertThat(outvotedAt(ada)).containsExactly("liar");
+        assertThat(resumed.err())
+                .filteredOn(line -> line.contains("treated as outvoted from the start"))
+                .singleElement()
+                .asString()
+                .contains("liar: ");
         int needed = 2 * Search.TASKS * STEPS;
         assertThat(Set.copyOf(honest(steps)).size()).isEqualTo(needed);
         assertThat(honest(steps).size() - needed).as("repeated steps").isLessThanOrEqualTo(needed / 10);
