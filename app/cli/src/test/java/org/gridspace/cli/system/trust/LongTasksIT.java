@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.gridspace.cli.system.KeyFolders;
@@ -68,9 +69,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LongTasksIT {
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final int LIMIT_SECONDS = Integer.getInteger("gridspace.test.seconds", 5);
-    private static final int STEPS_PER_LIMIT = 50;
-    private static final int STEPS = STEPS_PER_LIMIT * Integer.getInteger("gridspace.test.limits", 4);
+    private static final int LIMIT_SECONDS = Integer.getInteger("gridspace.test.seconds", 8);
+    private static final int STEPS_PER_LIMIT = 80;
+    private static final int STEPS = STEPS_PER_LIMIT * Integer.getInteger("gridspace.test.limits", 3);
     private static final HostPort TRACKER = new HostPort("10.0.0.1", 4160);
     private static final String SPACE_URL = "jini://" + TRACKER + "/search";
     private static final String POLICY = """
@@ -162,11 +163,12 @@ class LongTasksIT {
             JobOptions options = JobOptions.builder().quorum(2).cache("search").build();
             try (Grid grid = Grid.connect(args[0]);
                     GridExecutor pool = grid.executor("search", options)) {
-                List<GridFuture<Long>> parts = IntStream.range(0, TASKS)
-                        .mapToObj(
-                                seed -> pool.submit(new Part(seed, Integer.parseInt(args[1]), Long.parseLong(args[2]))))
-                        .toList();
-                System.out.println(parts.stream().mapToLong(GridFuture::join).sum());
+                IntFunction<GridFuture<Long>> submit =
+                        seed -> pool.submit(new Part(seed, Integer.parseInt(args[1]), Long.parseLong(args[2])));
+                List<GridFuture<Long>> first =
+                        IntStream.range(0, TASKS - 1).mapToObj(submit).toList();
+                long sum = first.stream().mapToLong(GridFuture::join).sum();
+                System.out.println(sum + submit.apply(TASKS - 1).join()); // so a whole task follows the first votes
             }
         }
     }
@@ -396,6 +398,7 @@ class LongTasksIT {
         awaitMoreHonest(steps, STEPS / 5);
         order("attic", "resume");
         await().atMost(Launched.LONGEST).until(() -> !outvotedAt(ada).isEmpty());
+        awaitMoreHonest(steps, STEPS); // more than may be repeated, and at most half of what is left
         killed.kill();
         killed.awaitExit(LONG);
         assertThat(killed.out()).isEmpty();
