@@ -57,14 +57,14 @@ public final class ResidentCode {
         return new Widening(job, ownsValues, (own, lambda) -> {
             ofLastCall = own;
             lastLambda = lambda;
-            return own.and(job.all);
+            return job.all.and(own);
         });
     }
 
     /** Adds the code of the call that was packed last, and returns whether a replay may run it again. */
     public Replay accept(TaskPacker packer, Class<?> program, Kind kind) {
         job.all = job.all.and(ofLastCall);
-        TaskAnalysis code = packer.kindOf(ofLastCall.and(ofValue), ClassShippingRules.forTaskClass(program));
+        TaskAnalysis code = packer.kindOf(ofValue.and(ofLastCall), ClassShippingRules.forTaskClass(program));
         boolean mayHaveEffects = mayHoldEffects || code.hasOutsideEffects() || code.usesLibraries();
         if (kind != Kind.READ) {
             ofValue = ofValue.and(code.leftBehind(lastLambda));

@@ -29,7 +29,7 @@ public record TaskClasses(
 
     /** Returns the union of these classes and the given ones. */
     public TaskClasses and(TaskClasses others) {
-        if (others.needed.isEmpty() && others.capturingClasses.isEmpty()) {
+        if (includes(others)) {
             return this;
         }
         Set<Class<?>> allNeeded = union(needed, others.needed);
@@ -38,6 +38,14 @@ public record TaskClasses(
         Set<Class<?>> onlyEnclosing = union(enclosing, others.enclosing);
         onlyEnclosing.removeIf(type -> hasOtherInstances(type) || others.hasOtherInstances(type));
         return new TaskClasses(allNeeded, onlyCapturing, union(lambdas, others.lambdas), onlyEnclosing);
+    }
+
+    private boolean includes(TaskClasses others) {
+        return needed.containsAll(others.needed)
+                && lambdas.containsAll(others.lambdas)
+                && others.capturingClasses.stream()
+                        .allMatch(type -> capturingClasses.contains(type) || needed.contains(type))
+                && enclosing.stream().noneMatch(others::hasOtherInstances);
     }
 
     private boolean hasOtherInstances(Class<?> type) {
