@@ -283,8 +283,10 @@
       {:else if !ready}
         <p class="hint">Loading …</p>
       {:else if live.denial}
-        {const verdict = $derived({ ...live.denial, says: `You may not read the space ${space}.` })}
-        <div class="page"><Headline {verdict} /></div>
+        {const says = $derived(
+          live.denial.cause === 'denied' ? `You may not read the space ${space}.` : live.denial.says,
+        )}
+        <div class="page"><Headline verdict={{ ...live.denial, says }} /></div>
       {:else if (here.page === 'entries' || here.page === 'history') && !onGrid}
         {#key space}<Entries {space} frame={live.frame} away={trouble !== ''} />{/key}
       {:else if here.page === 'dead' && live.frame}

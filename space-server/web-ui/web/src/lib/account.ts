@@ -70,7 +70,7 @@ export function markOf(queue: Queue, problems: Alert[]): Mark | undefined {
 
 /** Returns the queue whose own problem this is. Pausing a class that only fills its space would make matters worse. */
 export function queueWith(problem: Alert, queues: Queue[]): Queue | undefined {
-  return queues.find((each) => each.className === problem.className && each.cause === problem.cause);
+  return queues.find((each) => each.className === problem.className && problem.state);
 }
 
 /** Sums up a queue in a few words, such as "61 waiting, 1 dead". */

@@ -54,7 +54,7 @@ function sum(className: string, of: ClassFigures[]): ClassRow {
     version: '',
     entries: add((each) => each.entries),
     bytes: add((each) => each.bytes),
-    held: add((each) => each.held - each.delayed - each.dead),
+    held: add((each) => each.held),
     delayed: add((each) => each.delayed),
     dead: add((each) => each.dead),
     isAll: false,

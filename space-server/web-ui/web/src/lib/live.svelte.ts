@@ -2,6 +2,11 @@ import { checkLogin } from './login.svelte';
 import { LATE } from './poll.svelte';
 import type { Alert, Overview } from './types';
 
+/** Returns whether an alert says that a space answers, but refuses to be inspected. */
+export function isRefusal({ cause }: Alert): boolean {
+  return cause === 'denied' || cause === 'query-refused';
+}
+
 /** The reason why updates have stopped: the console or the space is not responding, or the space is unknown. */
 export type Trouble = 'console' | 'space' | 'unknown';
 
@@ -38,7 +43,7 @@ export class Live {
 
   /** The reason why the space may not be read although it responds. The frame must then not be shown. */
   get denial(): Alert | undefined {
-    return this.frame?.alerts.find(({ cause }) => cause === 'denied');
+    return this.frame?.alerts.find(isRefusal);
   }
 
   /** The age of the displayed data in milliseconds. */

@@ -10,6 +10,8 @@ export interface Alert {
   /** A doubt lacks the following members. Cause and class are empty unless the problem is that of a queue. */
   cause?: string;
   className?: string;
+  /** The state of the entries that have a queue's problem. */
+  state?: string;
   evidence?: string;
   remedy?: string;
 }
@@ -48,8 +50,6 @@ export interface ClassFigures {
   delayed: number;
   dead: number;
   bytes: number;
-  written: number;
-  taken: number;
   /** The fields that distinguish this version from other versions of the class. */
   version: string;
   /** Whether the grid itself uses this class, for tasks, results and so on. */
@@ -133,6 +133,7 @@ export interface Queue {
   limit: string;
   limitedClass: string;
   chart: number[];
+  totals: { written: number };
   /** The classes whose commits write the entries, and the programs that write them otherwise. */
   sources: { name: string; program: boolean; rate: number }[];
 }

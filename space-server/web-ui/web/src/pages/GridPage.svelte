@@ -1,5 +1,6 @@
 <script lang="ts">
   import { queueWith } from '../lib/account';
+  import { isRefusal } from '../lib/live.svelte';
   import { of } from '../lib/api';
   import {
     type Grid,
@@ -149,13 +150,15 @@
           <thead class="sr"><tr><th>Space</th><th>Jobs</th><th>Entries</th></tr></thead>
           <tbody>
             {#each grid.spaces as space (space.name)}
-              {const isDenied = $derived(problemsOf(space).some(({ cause }) => cause === 'denied'))}
+              {const isDenied = $derived(problemsOf(space).some(isRefusal))}
               <tr>
                 <td class="name"><a href={address(space.name)}><b>{space.name}</b></a></td>
                 <td class="dim">
                   {#if space.loading}Loading …
                   {:else if isDenied}
-                    <span class="tag">no access</span>
+                    <span class="tag">
+                      {problemsOf(space).some(({ cause }) => cause === 'denied') ? 'no access' : 'refuses queries'}
+                    </span>
                   {:else if space.awayMillis > 0}
                     <span class="tag bad">no response for {time(space.awayMillis)}</span>
                   {:else if space.openJobs > 0}{counted(space.openJobs, 'job')}{/if}

@@ -161,7 +161,11 @@
       </section>
     {/if}
     {#each frame.classes.filter((each) => each.name === 'Preview' && each.entries > 0) as each (each.type)}
-      <Previews {space} className={each.className} written={each.written > 0 ? frame.last : 0} />
+      <Previews
+        {space}
+        className={each.className}
+        written={frame.queues.find((queue) => queue.className === each.className)?.totals.written ?? 0}
+      />
     {/each}
     <Shares now={frame.now} />
     {#if frame.hosts.length > 0}

@@ -211,7 +211,18 @@ class DeadEntriesTest {
     }
 
     @Test
-    void retryAndRemove_withConditions_changeOnlyTheListedEntries() throws Exception {
+    void dead_withRetry_changesNothingAndNamesRevive() throws Exception {
+        rejectOrders(1);
+
+        Ran ran = Ran.gridspace("dead", "shop", "--retry");
+
+        assertThat(ran.exitCode()).isEqualTo(2);
+        assertThat(ran.err()).contains("--revive");
+        assertThat(amounts()).hasSize(1);
+    }
+
+    @Test
+    void reviveAndRemove_withConditions_changeOnlyTheListedEntries() throws Exception {
         rejectOrders(6);
 
         assertThat(run("dead", ORDER, "state=PAID", "amount>1", "--revive").out())

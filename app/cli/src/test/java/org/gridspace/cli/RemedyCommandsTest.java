@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.SpaceAccount;
 import org.gridspace.client.Claim;
@@ -115,6 +116,24 @@ class RemedyCommandsTest {
         follow(remedyOf("failing"));
     }
 
+    @Test
+    void commands_thatExplainAWaitOrAJob_run() throws Exception {
+        claim().reject("the card is invalid");
+        var hints = new CommandHints("shop", "--tracker " + tracker.address());
+        String why = Ran.gridspace(
+                        "why",
+                        "shop",
+                        className,
+                        "--json",
+                        "--tracker",
+                        tracker.address().toString())
+                .out();
+        String remedy = new ObjectMapper().readTree(why).path("remedy").asText();
+
+        assertThat(remedy).contains("gridspace dead shop");
+        run(remedy + hints.forGrid("workers") + hints.forGrid("shares") + hints.forSpace("queues"));
+    }
+
     private Claim<PackedEntry> claim() throws InterruptedException {
         return space.claim(all, Retry.DEFAULT, LONG).orElseThrow();
     }
@@ -124,17 +143,17 @@ class RemedyCommandsTest {
         Answer.Accounts now = remote.client().queries().accounts().get();
         var later =
                 new Answer.Accounts(now.nowMillis() + LONG.toMillis(), 0, 0, now.classes(), 0, now.shortage(), "", 0);
-        return SpaceAccount.of("shop", later).problems();
+        return SpaceAccount.of(new CommandHints("shop", "--tracker " + tracker.address()), later)
+                .problems();
     }
 
     private String remedyOf(String cause) throws Exception {
         Finding problem = problems().getFirst();
         assertThat(problem.cause()).isEqualTo(cause);
-        return problem.withCommandOptions("--tracker " + tracker.address()).remedy();
+        return problem.remedy();
     }
 
-    /** Runs the commands of a remedy, and checks that a consumer can then finish all entries. */
-    private void follow(String remedy) throws Exception {
+    private static void run(String remedy) throws Exception {
         List<String> commands =
                 COMMAND.matcher(remedy).results().map(found -> found.group(1)).toList();
         assertThat(commands).as(remedy).isNotEmpty();
@@ -142,7 +161,11 @@ class RemedyCommandsTest {
             Ran ran = Ran.gridspace(wordsOf(command));
             assertThat(ran.exitCode()).as("%s: %s", command, ran.err()).isZero();
         }
+    }
 
+    /** Runs the commands of a remedy, and checks that a consumer can then finish all entries. */
+    private void follow(String remedy) throws Exception {
+        run(remedy);
         assertThat(space.count(all)).isEqualTo(new Counts(ENTRIES, 0, 0, 0));
         for (int i = 0; i < ENTRIES; i++) {
             claim().commit(List.of());

@@ -187,7 +187,7 @@ public record AccountFigures(
      * @param releaseMillis when new consumers started, if the failures began afterwards, no present consumer has finished an
      *     entry, and an earlier one has; otherwise 0
      * @param endedMillis when an outage ended, if at least half of the retrying entries have not failed since; otherwise 0. It ends
-     *     with a success, or with its last failure if all consumers have been replaced since
+     *     with the successful retry of one of its entries, or with its last failure if all consumers have been replaced since
      * @param dueMillis the latest time at which the delay of a retrying entry ends, or 0 if none is delayed
      */
     public record Attempts(Failures failures, int inARow, long releaseMillis, long endedMillis, long dueMillis) {

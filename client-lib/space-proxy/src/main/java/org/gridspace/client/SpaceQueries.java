@@ -217,6 +217,11 @@ public final class SpaceQueries {
         return types;
     }
 
+    /** Returns the types that this session has already looked up, without asking the space. */
+    public List<EntryType> knownTypes() {
+        return client.session().types().known();
+    }
+
     /** Like the next method, for a template without comparisons. */
     public CompletableFuture<SpaceLease> watchPacked(PackedEntry template, long leaseMillis, EventReceiver receiver) {
         return watchPacked(new PackedTemplate(template), leaseMillis, receiver);

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.job.GridWorker;
 import org.gridspace.admin.job.JobAdvisor;
 import org.gridspace.admin.job.JobInspector;
@@ -64,16 +65,17 @@ public final class JobListing {
         List<FoundSpace> spaces = space == null ? answeringSpaces(grid, silent) : List.of(grid.awaitSpace(space));
         silent.forEach(name -> warnings.accept("the space " + Texts.cleaned(name, DeathCertificate.MAX_LINE)
                 + " is registered, but does not answer, so its jobs are missing"));
+        String options = grid.consoleSpaces().commandOptions();
         List<SpaceJobs> read = new ArrayList<>();
         for (FoundSpace found : spaces) {
-            read.add(read(found));
+            read.add(read(found, options));
         }
         List<JobSummary> lines = new ArrayList<>();
         for (int i = 0; i < read.size(); i++) {
             int advised = 0;
             for (JobSummary job : read.get(i).summaries(workers, read)) {
                 boolean isAdvised = job.isOpen() && advised++ < MAX_ADVISED;
-                lines.add(isAdvised ? withAdvice(job, advisor, spaces.get(i)) : job);
+                lines.add(isAdvised ? withAdvice(job, advisor, spaces.get(i), options) : job);
             }
         }
         return new JobListing(lines, silent.isEmpty());
@@ -93,9 +95,9 @@ public final class JobListing {
         return spaces;
     }
 
-    private static JobSummary withAdvice(JobSummary job, JobAdvisor advisor, FoundSpace space) {
+    private static JobSummary withAdvice(JobSummary job, JobAdvisor advisor, FoundSpace space, String options) {
         try {
-            return job.withAdvice(advisor.advise(job, space.proxy()));
+            return job.withAdvice(advisor.advise(job, space.proxy(), new CommandHints(job.space(), options)));
         } catch (GridException e) { // a job is worth listing without its advice
             return job;
         }
@@ -112,9 +114,10 @@ public final class JobListing {
         }
     }
 
-    private static SpaceJobs read(FoundSpace space) throws Exception {
+    private static SpaceJobs read(FoundSpace space, String options) throws Exception {
         try {
-            return new JobInspector().read(space.proxy().client(), System.currentTimeMillis());
+            var commands = new CommandHints(space.address().name(), options);
+            return new JobInspector().read(space.proxy().client(), commands, System.currentTimeMillis());
         } catch (TimeoutException e) {
             throw new GridUnavailable(
                     "the space " + space.address().name() + " is not responding; run `gridspace doctor`", e);

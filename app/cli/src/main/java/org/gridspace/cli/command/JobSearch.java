@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.job.JobAdvisor;
 import org.gridspace.admin.job.JobSummary;
 import org.gridspace.admin.job.TimelineAdvisor;
@@ -69,6 +70,15 @@ public final class JobSearch implements AutoCloseable {
         warnings.accept("the jobs of " + grid + " are missing: "
                 + (cause instanceof IOException ? "its space does not answer" : cause.getMessage()));
         listing = listing.and(new JobListing(List.of(), false));
+    }
+
+    /** Returns the commands for the space of a listed job. */
+    public CommandHints commandsFor(JobSummary job) {
+        return new CommandHints(
+                job.space(),
+                Objects.requireNonNull(gridsByJob.get(job.job()))
+                        .consoleSpaces()
+                        .commandOptions());
     }
 
     /** Returns the jobs of all grids. */

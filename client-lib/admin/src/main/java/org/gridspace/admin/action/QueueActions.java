@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.access.Right;
 import org.gridspace.admin.field.RowFields;
@@ -15,8 +17,6 @@ import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.entry.EntryType;
-import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.wire.ClaimRequest.EndDelay;
 import org.gridspace.wire.ClaimRequest.Throttle;
@@ -27,7 +27,7 @@ import org.gridspace.wire.ClaimRequest.Throttle;
  * UnknownSubject} if its subject does not exist. Thread-safe.
  *
  * @param user the rights of the user, who may have fewer than this process
- * @param timeoutMillis the wait for each answer about entries; after a timeout, a change may still take effect
+ * @param timeoutMillis the time for which the space may be silent; after a timeout, a change may still take effect
  */
 public record QueueActions(SpaceClient space, ConsolePermissions user, long timeoutMillis) {
     /** Creates the actions with the rights of this process. They wait as long as the session lasts. */
@@ -44,20 +44,33 @@ public record QueueActions(SpaceClient space, ConsolePermissions user, long time
         return answer.copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).join();
     }
 
+    /** Makes a blocking call, which may take many requests, and waits for it as long as the space answers. */
+    private <T> T whileAnswering(Supplier<T> call) {
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(call, Thread::startVirtualThread);
+        while (!result.handle((_, _) -> true)
+                .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
+                .join()) {
+            await(space.queries().timeOfDayMillis());
+        }
+        if (result.isCompletedExceptionally() && result.exceptionNow() instanceof RuntimeException failure) {
+            throw failure;
+        }
+        return result.join();
+    }
+
     /** Returns whether a type is one of the user's, and not one with which Gridspace keeps jobs or schedules. */
     public static boolean isOfTheApplication(EntryType type) {
         return !type.isJobEntry() && !type.isBookkeeping();
     }
 
-    /** Checks that the space has a class, or has paused or limited it before its first entry was written. */
+    /** Checks that the space has a class, or has paused or limited it before its first entry was written. A census is the last resort. */
     public void requireQueue(String className) {
-        boolean hasEntries = !className.equals(EntryType.ANY.className())
-                && await(space.census()).stream()
-                        .anyMatch(each ->
-                                isOfTheApplication(each.type()) && each.type().isOrExtends(className));
-        if (!hasEntries
+        Predicate<EntryType> isMeant = type ->
+                isOfTheApplication(type) && type.isOrExtends(className) && !className.equals(EntryType.ANY.className());
+        if (space.queries().knownTypes().stream().noneMatch(isMeant)
                 && await(space.queries().throttles()).stream()
-                        .noneMatch(each -> each.className().equals(className))) {
+                        .noneMatch(each -> each.className().equals(className))
+                && await(space.census()).stream().noneMatch(each -> isMeant.test(each.type()))) {
             throw new UnknownSubject(
                     "The space has no queue of that class. Give the full name from the list of queues.");
         }
@@ -67,14 +80,17 @@ public record QueueActions(SpaceClient space, ConsolePermissions user, long time
     public void throttle(String className, Throttle.Kind kind, ClaimLimit limit) {
         user.require(Right.TAKE);
         requireQueue(className);
-        SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
+        whileAnswering(() -> {
+            SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
+            return true;
+        });
     }
 
     /** Retries the failed entries of a class in all its versions, and returns their number. */
     public long retry(String className) {
         user.require(Right.TAKE);
         requireQueue(className);
-        return SpaceClients.retry(SpaceClients.typed(space), className);
+        return whileAnswering(() -> SpaceClients.retry(SpaceClients.typed(space), className));
     }
 
     /** Retries the matching failed entries, and returns their number. */
@@ -99,7 +115,7 @@ public record QueueActions(SpaceClient space, ConsolePermissions user, long time
 
     private long endDelays(Query<?> query, EndDelay.Kind kind) {
         user.require(Right.TAKE);
-        return SpaceClients.endDelays(SpaceClients.typed(space), query, kind);
+        return whileAnswering(() -> SpaceClients.endDelays(SpaceClients.typed(space), query, kind));
     }
 
     private boolean endDelay(long entry, EndDelay.Kind kind) {
@@ -153,7 +169,7 @@ public record QueueActions(SpaceClient space, ConsolePermissions user, long time
     public void runSchedule(String name) {
         user.require(Right.TAKE);
         user.require(Right.WRITE);
-        if (!SpaceClients.runSchedule(SpaceClients.typed(space), name)) {
+        if (!whileAnswering(() -> SpaceClients.runSchedule(SpaceClients.typed(space), name))) {
             throw new UnknownSubject("The space has no schedule of that name.");
         }
     }
@@ -165,11 +181,7 @@ public record QueueActions(SpaceClient space, ConsolePermissions user, long time
 
     /** Returns an entry, unless it is gone. */
     public Optional<RowFields> find(long entry) {
-        return await(space.queries().look(new Question.Inspect(entry), Answer.Page.class)).rows().stream()
-                .findFirst()
-                .map(row -> new RowFields(
-                        row,
-                        await(space.queries().typesOf(List.of(row.type()))).getOrDefault(row.type(), EntryType.ANY)));
+        return await(RowFields.find(space, entry));
     }
 
     /** Returns the exception for an entry that is gone. */

@@ -175,7 +175,7 @@ public final class FieldEncoder {
             page = Answers.get(space.queries().look(next, Answer.Page.class));
         }
         var values = new ArrayList<byte[]>();
-        for (RowFields row : RowFields.in(space, page)) {
+        for (RowFields row : Answers.get(RowFields.in(space, page))) {
             FieldPreview cell = row.cell(field);
             if (cell.shown() != null) {
                 values.add(cell.shown());

@@ -90,9 +90,7 @@ public final class FieldValueFormat {
             if (plain instanceof String text) {
                 return new DisplayValue(wellFormed(text), kind, true, value.length);
             }
-            String text = plain instanceof Long
-                    ? plain.toString()
-                    : wellFormed(JsonText.of(plain)); // schedules need no Jackson
+            String text = wellFormed(JsonText.of(plain));
             return new DisplayValue(
                     text, kind, true, value.length, wellFormed(FieldValueTreeNode.line(tree)), parts.apply(tree));
         } catch (IllegalArgumentException e) {

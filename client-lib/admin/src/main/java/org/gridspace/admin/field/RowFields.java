@@ -2,8 +2,10 @@ package org.gridspace.admin.field;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.gridspace.admin.session.Answers;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.FieldValueTextConverter;
@@ -34,7 +36,7 @@ public record RowFields(Row row, EntryType type) {
         long reached = beyond;
         for (int pages = 0; pages < MAX_PAGES && found.size() < most; pages++) {
             Answer.Page page = page(space, type, reached, Question.MOST_LINES);
-            found.addAll(in(space, page));
+            found.addAll(Answers.get(in(space, page)));
             reached = page.reached();
             if (page.end()) {
                 break;
@@ -43,24 +45,28 @@ public record RowFields(Row row, EntryType type) {
         return found;
     }
 
-    public static List<RowFields> in(SpaceClient space, Answer.Page page) throws Exception {
-        Map<Integer, EntryType> types = Answers.get(space.queries()
-                .typesOf(page.rows().stream().map(Row::type).distinct().toList()));
-        return page.rows().stream()
-                .map(row -> new RowFields(row, types.getOrDefault(row.type(), EntryType.ANY)))
-                .toList();
+    /** Adds their types to the rows of a page. */
+    public static CompletableFuture<List<RowFields>> in(SpaceClient space, Answer.Page page) {
+        return space.queries()
+                .typesOf(page.rows().stream().map(Row::type).distinct().toList())
+                .thenApply(types -> page.rows().stream()
+                        .map(row -> new RowFields(row, types.getOrDefault(row.type(), EntryType.ANY)))
+                        .toList());
+    }
+
+    /** Reads an entry with longer values than a list has, unless it is gone. */
+    public static CompletableFuture<Optional<RowFields>> find(SpaceClient space, long entry) {
+        return space.queries()
+                .look(new Question.Inspect(entry), Answer.Page.class)
+                .thenCompose(page -> in(space, page))
+                .thenApply(rows -> rows.stream().findFirst());
     }
 
     /** Reads the entry again with longer values, unless the given fields are complete or the entry is gone. */
-    public RowFields completed(SpaceClient space, String... fields) throws Exception {
-        for (String field : fields) {
-            if (isCutOff(field)) {
-                Answer.Page page =
-                        Answers.get(space.queries().look(new Question.Inspect(row.entry()), Answer.Page.class));
-                return page.rows().isEmpty() ? this : new RowFields(page.rows().get(0), type);
-            }
-        }
-        return this;
+    public CompletableFuture<RowFields> completed(SpaceClient space, String... fields) {
+        return Stream.of(fields).anyMatch(this::isCutOff)
+                ? find(space, row.entry()).thenApply(found -> found.orElse(this))
+                : CompletableFuture.completedFuture(this);
     }
 
     FieldPreview cell(String field) {
@@ -85,18 +91,25 @@ public record RowFields(Row row, EntryType type) {
         return cell.shown() == null ? null : FieldValueFormat.of(cell).text();
     }
 
+    private @Nullable Object scalar(String field) {
+        FieldPreview cell = cell(field);
+        byte[] value = cell.shown();
+        try {
+            return value != null && cell.isWhole()
+                    ? FieldValueTextConverter.tree(value).plain()
+                    : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
     public boolean isTrue(String field) {
-        return "true".equals(text(field));
+        return Boolean.TRUE.equals(scalar(field));
     }
 
     @Nullable
     public Long number(String field) {
-        String text = text(field);
-        try {
-            return text == null ? null : Long.valueOf(text);
-        } catch (NumberFormatException e) {
-            return null;
-        }
+        return scalar(field) instanceof Number number ? number.longValue() : null;
     }
 
     @Nullable

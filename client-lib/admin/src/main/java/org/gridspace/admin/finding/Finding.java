@@ -1,7 +1,5 @@
 package org.gridspace.admin.finding;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 
@@ -49,11 +47,11 @@ public record Finding(
     /** The cause of the finding that a space answers, but may not be read. */
     public static final String DENIED = "denied";
 
+    /** The cause of the finding that a space refuses the queries for another reason, as a host of an earlier release does. */
+    public static final String QUERY_REFUSED = "query-refused";
+
     /** The start of {@link #page} for dead entries. Their warnings are routine, so they come last. */
     public static final String DEAD_PAGE = "dead/";
-
-    /** A command in quotation marks, whose words may be quoted for a shell. */
-    private static final Pattern COMMAND = Pattern.compile("(“gridspace (?:'[^']*+'|\\\\'|[^'”])++)”");
 
     /** Returns a finding without a subject. */
     public static Finding of(String cause, String level, String title, String evidence, String remedy) {
@@ -92,14 +90,6 @@ public record Finding(
         return new Finding(cause, level, title, evidence, remedy, name, page, className, state, entry);
     }
 
-    /** Adds the options that find the grid to each command of the remedy, so that the command runs as printed. */
-    public Finding withCommandOptions(String options) {
-        String completed = options.isEmpty()
-                ? remedy
-                : COMMAND.matcher(remedy).replaceAll("$1 " + Matcher.quoteReplacement(options) + "”");
-        return new Finding(cause, level, title, evidence, completed, space, page, className, state, entry);
-    }
-
     public Finding onPage(String path) {
         return new Finding(cause, level, title, evidence, remedy, space, path, className, state, entry);
     }
@@ -122,6 +112,11 @@ public record Finding(
     /** Returns whether the space answers, but may not be read. */
     public boolean deniesAccess() {
         return cause.equals(DENIED);
+    }
+
+    /** Returns whether the space answers, but refuses to be inspected for any reason. */
+    public boolean refusesInspection() {
+        return deniesAccess() || cause.equals(QUERY_REFUSED);
     }
 
     /** Returns the evidence, followed by the remedy. */

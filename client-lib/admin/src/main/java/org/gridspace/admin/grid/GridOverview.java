@@ -32,10 +32,10 @@ public record GridOverview(
         return !problems.contains(GridProblems.NO_TRACKER);
     }
 
-    /** Returns whether a space answers, but may not be read by this process. Its {@code awayMillis} is then above 0. */
+    /** Returns whether a space answers, but refuses the queries of this process. Its {@code awayMillis} is then above 0. */
     public boolean refuses(Space space) {
         return problems.stream()
-                .anyMatch(each -> each.deniesAccess() && each.space().equals(space.name()));
+                .anyMatch(each -> each.refusesInspection() && each.space().equals(space.name()));
     }
 
     /**

@@ -156,7 +156,10 @@ final class MonitoredSpace {
     @SuppressWarnings("checkstyle:IllegalCatch") // a job is worth showing without its advice
     private void update(JobSummary job) {
         try {
-            advice.put(job.job(), new KnownAdvice(advisor.advise(job, poller.proxy()), job.state(), System.nanoTime()));
+            advice.put(
+                    job.job(),
+                    new KnownAdvice(
+                            advisor.advise(job, poller.proxy(), poller.commands()), job.state(), System.nanoTime()));
         } catch (Exception e) {
             LOG.log(Level.DEBUG, "Cannot derive advice for the job " + job.job(), e);
         }

@@ -1,6 +1,7 @@
 package org.gridspace.admin.job;
 
 import java.util.List;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.client.RemoteSpace;
 
@@ -8,8 +9,8 @@ import org.gridspace.client.RemoteSpace;
 @FunctionalInterface
 public interface JobAdvisor {
     /** Gives no advice. */
-    JobAdvisor NONE = (job, space) -> List.of();
+    JobAdvisor NONE = (_, _, _) -> List.of();
 
     /** Returns the advice for a job, most important first; empty for a healthy job. May block while it reads the space. */
-    List<Finding> advise(JobSummary job, RemoteSpace space);
+    List<Finding> advise(JobSummary job, RemoteSpace space, CommandHints commands);
 }

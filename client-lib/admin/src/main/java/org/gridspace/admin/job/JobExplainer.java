@@ -40,7 +40,7 @@ final class JobExplainer {
 
     /** Compares the requirements of an open job with the workers. */
     TaskWaitReason reason(JobFindings job, TaskWaitReason.Requirements demand) {
-        return TaskWaitReason.of(waiting(job), job.running(), demand, workers, worker -> {
+        return TaskWaitReason.of(waiting(job), job.running(), demand, workers, space.commands(), worker -> {
             String declined = worker.declines(job.job());
             if (!declined.isEmpty()) {
                 return "has given back the job's tasks: " + declined;
@@ -89,7 +89,7 @@ final class JobExplainer {
         boolean isStalled = !job.isServed() && (status.ended() == 0 || job.stalledMillis() >= STALLED_MILLIS);
         Finding behind = job.waiting() == 0
                 ? null
-                : new SlotContention(space.space(), job, spec, reason.available(), grid)
+                : new SlotContention(space.commands(), job, spec, reason.available(), grid)
                         .verdict(waiting(job), isStalled);
         if (behind != null) {
             return behind;
@@ -112,7 +112,7 @@ final class JobExplainer {
                 "Check whether the program that submitted the job is still running.");
     }
 
-    private static Finding unexplained(JobFindings job, JobSpec spec, JobStatus status, TaskWaitReason reason) {
+    private Finding unexplained(JobFindings job, JobSpec spec, JobStatus status, TaskWaitReason reason) {
         boolean isLong = job.stalledMillis() >= UNEXPLAINED_MILLIS;
         boolean trustsNone =
                 !reason.available().isEmpty() && reason.available().stream().noneMatch(spec.requirements(0)::trusts);
@@ -126,7 +126,8 @@ final class JobExplainer {
                                 ? " None of them is on a worker that the job trusts. A consumer needs such a worker for last attempts, and for all entries unless it names its result classes."
                                 : ""),
                 isLong
-                        ? "Run “gridspace workers”, read the workers' logs, and check that the job's program is not suspended."
+                        ? "Run " + space.commands().forGrid("workers")
+                                + ", read the workers' logs, and check that the job's program is not suspended."
                         : "");
     }
 

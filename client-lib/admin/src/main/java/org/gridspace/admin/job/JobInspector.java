@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.gridspace.admin.field.RowFields;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.session.Answers;
 import org.gridspace.admin.session.ClientNameCache;
 import org.gridspace.admin.session.SpaceSessions;
@@ -80,11 +81,12 @@ public final class JobInspector {
      * @param now the wall clock time in milliseconds
      * @throws Exception if the space cannot be reached or inspected
      */
-    public SpaceJobs read(SpaceClient space, long now) throws Exception {
-        return read(space, Answers.get(space.queries().look(new Question.Figures(), Answer.Figures.class)), now);
+    public SpaceJobs read(SpaceClient space, CommandHints commands, long now) throws Exception {
+        return read(
+                space, commands, Answers.get(space.queries().look(new Question.Figures(), Answer.Figures.class)), now);
     }
 
-    public SpaceJobs read(SpaceClient space, Answer.Figures figures, long now) throws Exception {
+    public SpaceJobs read(SpaceClient space, CommandHints commands, Answer.Figures figures, long now) throws Exception {
         List<Integer> numbers =
                 figures.types().stream().map(Answer.TypeFigures::type).toList();
         var census = new Census(figures, Answers.get(space.queries().typesOf(numbers)));
@@ -102,8 +104,7 @@ public final class JobInspector {
         readTerm(space);
         clients.refresh(space); // last, so that it includes the clients that the entries name
         SpaceSessions sessions = clients.sessions(space.address().spaceId(), figures.nowMillis());
-        return new SpaceJobs(
-                space.address().name(), findings(leases, sessions, figures.nowMillis(), now), leases, sessions);
+        return new SpaceJobs(commands, findings(leases, sessions, figures.nowMillis(), now), leases, sessions);
     }
 
     private void readSpecs(SpaceClient space, Census census) throws Exception {
@@ -167,7 +168,8 @@ public final class JobInspector {
             return Set.of();
         }
         Set<UUID> found = new HashSet<>();
-        for (RowFields result : RowFields.in(space, RowFields.page(space, ResultEntry.class, 0, Question.MOST_LINES))) {
+        for (RowFields result :
+                Answers.get(RowFields.in(space, RowFields.page(space, ResultEntry.class, 0, Question.MOST_LINES)))) {
             long written = result.row().writtenMillis();
             UUID job = written > 0 && written < before ? result.job() : null;
             if (job != null && quiet.contains(job)) {

@@ -2,6 +2,7 @@ package org.gridspace.admin.job;
 
 import java.util.Objects;
 import org.gridspace.admin.field.RowFields;
+import org.gridspace.admin.session.Answers;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
@@ -20,7 +21,7 @@ record JobSpec(long writtenMillis, Owner owner, JobSpecEntry fields) {
 
     /** Reads a job's entry.  */
     static JobSpec read(SpaceClient space, RowFields listed) throws Exception {
-        RowFields job = listed.completed(space, LONG_FIELDS);
+        RowFields job = Answers.get(listed.completed(space, LONG_FIELDS));
         var fields = new JobSpecEntry();
         fields.job = job.job();
         fields.name = job.text("name");

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.job.SpaceJobs.SlotUse;
 import org.gridspace.job.Owner;
@@ -19,11 +20,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the owners and jobs whose tasks occupy the slots for which a job is waiting. Immutable.
  *
- * @param space the name of the job's space
+ * @param commands the commands for the job's space
  * @param workers the workers that can run the job's tasks
  * @param grid the spaces whose leases are known
  */
-record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWorker> workers, List<SpaceJobs> grid) {
+record SlotContention(
+        CommandHints commands, JobFindings job, JobSpec spec, List<GridWorker> workers, List<SpaceJobs> grid) {
     /** The part of the leases that other owners must hold for a job that makes progress to count as held back. */
     private static final double MOST = 0.75;
 
@@ -81,8 +83,8 @@ record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWork
                 wait + " behind the share of " + (owners.size() == 1 ? "another owner, " : "other owners: ")
                         + names(owners) + ".",
                 full() + " Workers divide their time among owners, but do not interrupt a running task.",
-                "Wait, add workers, or ask the workers' operators for a larger --share. “gridspace shares” shows who"
-                        + " has used how much.");
+                "Wait, add workers, or ask the workers' operators for a larger --share. " + commands.forGrid("shares")
+                        + " shows who has used how much.");
     }
 
     /** Adds the key to the name of another owner who has the same name as the job's owner. */
@@ -93,8 +95,9 @@ record SlotContention(String space, JobFindings job, JobSpec spec, List<GridWork
     /** Names only the jobs of the same space, because a reader of this space may not have access to others. */
     private String jobs(List<SlotUse> uses) {
         return names(byFrequency(uses.stream()
-                .map(use ->
-                        use.space().equals(space) ? "the job “" + use.job().name() + "”" : "a job in another space")));
+                .map(use -> use.space().equals(commands.space())
+                        ? "the job “" + use.job().name() + "”"
+                        : "a job in another space")));
     }
 
     private String full() {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.SpaceSessions;
 import org.gridspace.client.session.ClientName;
@@ -13,7 +14,7 @@ import org.gridspace.job.QueuedTaskEntry;
 
 /** The jobs, task leases and sessions that one poll has found in a space. Immutable. */
 public final class SpaceJobs {
-    private final String space;
+    private final CommandHints commands;
     private final List<JobFindings> jobs;
     private final SpaceSessions sessions;
     private final boolean hasAllLeases;
@@ -22,8 +23,8 @@ public final class SpaceJobs {
     /** A leased task, which occupies slots of a worker. */
     record SlotUse(String space, JobFindings job, JobSpec spec) {}
 
-    SpaceJobs(String space, List<JobFindings> jobs, TaskLeases leases, SpaceSessions sessions) {
-        this.space = space;
+    SpaceJobs(CommandHints commands, List<JobFindings> jobs, TaskLeases leases, SpaceSessions sessions) {
+        this.commands = commands;
         this.jobs = List.copyOf(jobs);
         this.sessions = sessions;
         this.hasAllLeases = leases.isComplete() // a new leader does not know the holders until they reconnect
@@ -32,7 +33,7 @@ public final class SpaceJobs {
         for (JobFindings job : jobs) {
             JobSpec spec = job.spec();
             if (spec != null) {
-                byJob.put(job.job(), new SlotUse(space, job, spec));
+                byJob.put(job.job(), new SlotUse(commands.space(), job, spec));
             }
         }
         for (TaskLeases.Lease lease : leases.all()) {
@@ -44,8 +45,8 @@ public final class SpaceJobs {
         }
     }
 
-    String space() {
-        return space;
+    CommandHints commands() {
+        return commands;
     }
 
     public SpaceSessions sessions() {
@@ -122,7 +123,7 @@ public final class SpaceJobs {
         return new JobSummary(
                 job.job(),
                 job.name(),
-                space,
+                commands.space(),
                 status == null ? "" : JobInspector.shown(status.client()),
                 job.state(),
                 job.forMillis(),

@@ -64,7 +64,7 @@ record TaskLeases(List<Lease> all, boolean isComplete) {
         for (int page = 0; page < MAX_PAGES && next != null; page++) {
             int rows = Math.min(Question.MOST_LINES, 2 * held.tailSet(next).size());
             Answer.Page found = RowFields.page(space, QueuedTaskEntry.class, next - 1, rows);
-            for (RowFields task : RowFields.in(space, found)) {
+            for (RowFields task : Answers.get(RowFields.in(space, found))) {
                 Row.Hold hold = task.row().hold();
                 UUID job = hold.keeping() == Row.Keeping.TAKEN ? task.job() : null;
                 if (job != null) {

@@ -2,10 +2,11 @@ package org.gridspace.admin.job;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.gridspace.admin.field.FieldValueFormat;
+import org.gridspace.admin.field.RowFields;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.wait.WaitDiagnosis;
 import org.gridspace.admin.wait.WaitExplainer;
@@ -37,6 +38,19 @@ public final class TaskWaitAnalyzer {
 
     private static final String JOB = "job";
 
+    /** The meaning of the grid's own waits, by the class that they wait for. */
+    private static final Map<String, String> ROUTINE_WAITS = Map.of(
+            QueuedTaskEntry.class.getName(), "A worker has a free slot, and no task is queued.",
+            OutputEntry.class.getName(), "The master has received everything that the job's tasks have printed.",
+            JobKeyRequestEntry.class.getName(),
+                    "The master has given its job's key to every trusted worker that has asked for it.",
+            ValueRequestEntry.class.getName(), "The master has uploaded every value that a worker has asked for.",
+            WorkerReportEntry.class.getName(), "The master has read every report of a worker's fault or crash.",
+            WorkerOfferEntry.class.getName(), "The master has read every offer of a worker to run the job's tasks.",
+            ThanksEntry.class.getName(), "The worker has collected every credit for the work of other owners.",
+            ControlEntry.class.getName(),
+                    "The program is listening for requests to cancel its job, and none has been made.");
+
     private final Supplier<List<GridWorker>> workers;
 
     public TaskWaitAnalyzer(Supplier<List<GridWorker>> workers) {
@@ -44,32 +58,14 @@ public final class TaskWaitAnalyzer {
     }
 
     /** The first page of a job's tasks, in order. */
-    private record Tasks(List<Row> rows, Map<Integer, EntryType> types, boolean all) {
-
-        /** Returns the Java feature version that the first task requires. */
-        int java() {
-            String java = text("java");
-            return java.isEmpty() ? QueuedTaskEntry.OLDEST_JAVA : Integer.parseInt(java);
+    private record Tasks(List<RowFields> rows, boolean all) {
+        /** Returns the first entry. All tasks of a job have the same requirements. */
+        RowFields first() {
+            return rows.getFirst();
         }
 
-        List<Row> free() {
-            return rows.stream()
-                    .filter(row -> row.hold().keeping() == Row.Keeping.FREE)
-                    .toList();
-        }
-
-        /** Returns a field of the first task as text. All tasks of a job have the same requirements. */
         String text(String field) {
-            return cell(field).map(cell -> FieldValueFormat.of(cell).text()).orElse("");
-        }
-
-        Optional<FieldPreview> cell(String field) {
-            Row row = rows.get(0);
-            List<String> names = types.getOrDefault(row.type(), EntryType.ANY).fields().stream()
-                    .map(EntryType.Field::name)
-                    .toList();
-            int place = names.indexOf(field);
-            return place < 0 ? Optional.empty() : Optional.of(row.cells().get(place));
+            return Objects.requireNonNullElse(first().text(field), "");
         }
 
         String count(int number) {
@@ -85,42 +81,13 @@ public final class TaskWaitAnalyzer {
             SpaceClient space, Answer.Explanation found, Map<Integer, EntryType> types, WaitExplainer explainer) {
         Answer.Wanted wanted = found.asked().wanted().get(0);
         String className = types.getOrDefault(wanted.type(), EntryType.ANY).className();
-        boolean waits = found.asked().number() != 0;
+        String routine = className.equals(QueuedTaskEntry.class.getName()) && found.there() > 0
+                ? "A worker has a free slot, but none of the queued tasks is suitable for it."
+                : ROUTINE_WAITS.get(className);
         if (found.fits() > 0) {
             return CompletableFuture.completedFuture(explainer.verdict());
-        } else if (waits && className.equals(QueuedTaskEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK,
-                    found.there() == 0
-                            ? "A worker has a free slot, and no task is queued."
-                            : "A worker has a free slot, but none of the queued tasks is suitable for it.",
-                    ""));
-        }
-        if (waits && className.equals(OutputEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK, "The master has received everything that the job's tasks have printed.", ""));
-        } else if (waits && className.equals(JobKeyRequestEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK,
-                    "The master has given its job's key to every trusted worker that has asked for it.",
-                    ""));
-        } else if (waits && className.equals(ValueRequestEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK, "The master has uploaded every value that a worker has asked for.", ""));
-        } else if (waits && className.equals(WorkerReportEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK, "The master has read every report of a worker's fault or crash.", ""));
-        } else if (waits && className.equals(WorkerOfferEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK, "The master has read every offer of a worker to run the job's tasks.", ""));
-        } else if (waits && className.equals(ThanksEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK, "The worker has collected every credit for the work of other owners.", ""));
-        } else if (waits && className.equals(ControlEntry.class.getName())) {
-            return CompletableFuture.completedFuture(explainer.because(
-                    Finding.OK,
-                    "The program is listening for requests to cancel its job, and none has been made.",
-                    ""));
+        } else if (found.asked().number() != 0 && routine != null) {
+            return CompletableFuture.completedFuture(normal(explainer, routine));
         }
         Optional<FieldPreview> job = wanted.demands().stream()
                 .filter(demand -> demand.field().equals(JOB) && demand.comparison() == Filter.Comparison.IS)
@@ -130,6 +97,10 @@ public final class TaskWaitAnalyzer {
         return className.equals(ResultEntry.class.getName()) && job.isPresent()
                 ? ofResult(space, job.get(), explainer)
                 : CompletableFuture.completedFuture(explainer.verdict());
+    }
+
+    private static WaitDiagnosis normal(WaitExplainer explainer, String title) {
+        return explainer.verdict(Finding.of(Finding.OK, title, ""));
     }
 
     private CompletableFuture<WaitDiagnosis> ofResult(SpaceClient space, FieldPreview job, WaitExplainer explainer) {
@@ -145,9 +116,7 @@ public final class TaskWaitAnalyzer {
         var ofJob = new Filter(
                 type.getName(), id == null ? List.of() : List.of(new Filter.Test(JOB, Filter.Comparison.IS, id)));
         return firstPage(space, ofJob, 0)
-                .thenCompose(page -> space.queries()
-                        .typesOf(page.rows().stream().map(Row::type).distinct().toList())
-                        .thenApply(types -> new Tasks(page.rows(), types, page.end())));
+                .thenCompose(page -> RowFields.in(space, page).thenApply(rows -> new Tasks(rows, page.end())));
     }
 
     /** Returns the first non-empty page. With many unrelated entries, the first pages may be empty. */
@@ -174,28 +143,27 @@ public final class TaskWaitAnalyzer {
         spec.user = jobs.text("user");
         spec.trustedOwners = jobs.text("trustedOwners");
         // A list that was cut short does not prove that a worker is untrusted.
-        spec.trustedWorkersOnly = jobs.text("trustedWorkersOnly").equals("true")
-                && jobs.cell("trustedOwners")
-                        .filter(owners -> FieldValueFormat.of(owners).whole())
-                        .isPresent();
+        spec.trustedWorkersOnly =
+                jobs.first().isTrue("trustedWorkersOnly") && !jobs.first().isCutOff("trustedOwners");
         return spec;
     }
 
     private WaitDiagnosis ofTasks(Tasks tasks, Tasks jobs, WaitExplainer explainer) {
         String ofJob = nameOf(jobs);
-        int waiting = tasks.free().size();
+        int waiting = (int) tasks.rows.stream()
+                .filter(task -> task.row().hold().keeping() == Row.Keeping.FREE)
+                .count();
         int running = tasks.rows.size() - waiting;
         if (tasks.rows.isEmpty()) {
-            return explainer.because(Finding.OK, "No task" + ofJob + " is left to run.", "");
+            return normal(explainer, "No task" + ofJob + " is left to run.");
         } else if (waiting == 0) {
-            return explainer.because(
-                    Finding.OK, tasks.count(running) + ofJob + (running == 1 ? " is" : " are") + " running.", "");
+            return normal(explainer, tasks.count(running) + ofJob + (running == 1 ? " is" : " are") + " running.");
         }
         String wait = tasks.count(waiting) + ofJob + (waiting == 1 ? " is waiting" : " are waiting");
         SandboxDemand level = SandboxDemand.of(tasks.text("sandbox")).orElse(SandboxDemand.PROCESS);
-        var demand = new TaskWaitReason.Requirements(tasks.java(), level, tasks.text("owner"), null, specOf(jobs));
-        Finding cause = TaskWaitReason.of(wait, running, demand, workers.get(), worker -> "")
-                .verdict();
-        return explainer.because(cause.level(), cause.title(), cause.more());
+        int java = Objects.requireNonNullElse(tasks.first().integer("java"), QueuedTaskEntry.OLDEST_JAVA);
+        var demand = new TaskWaitReason.Requirements(java, level, tasks.text("owner"), null, specOf(jobs));
+        return explainer.verdict(TaskWaitReason.of(wait, running, demand, workers.get(), explainer.commands(), _ -> "")
+                .verdict());
     }
 }

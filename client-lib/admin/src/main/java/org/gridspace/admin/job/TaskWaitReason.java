@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.job.JobNeeds;
@@ -63,9 +64,15 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
             int running,
             Requirements demand,
             List<GridWorker> workers,
+            CommandHints commands,
             Function<GridWorker, String> obstacle) {
         if (workers.isEmpty()) {
-            return bad(wait + ", and the grid has no worker.", "", "Start one with “gridspace worker”.");
+            return bad(
+                    wait + ", and the grid has no worker.",
+                    "",
+                    commands.isLocal()
+                            ? "See the output of the program, which starts its own workers."
+                            : "Start one with " + commands.forGrid("worker") + ".");
         }
         List<GridWorker> admitted = workers.stream().filter(demand::admits).toList();
         if (admitted.isEmpty()) {
@@ -74,7 +81,7 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
                     "The job does not have the option anyWorker.",
                     "Start a worker of the job's owner, or give the job the option anyWorker or trust.");
         }
-        TaskWaitReason ofAll = among(admitted, wait, running, demand, obstacle);
+        TaskWaitReason ofAll = among(admitted, wait, running, demand, commands, obstacle);
         if (ofAll.isBad()) {
             return ofAll;
         }
@@ -82,7 +89,7 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
                 .filter(worker -> TaskQueues.isCurrent(worker.attributes()))
                 .toList();
         TaskWaitReason ofCurrent =
-                current.size() == admitted.size() ? ofAll : among(current, wait, running, demand, obstacle);
+                current.size() == admitted.size() ? ofAll : among(current, wait, running, demand, commands, obstacle);
         return ofCurrent.isBad()
                 ? bad(
                         wait + " because the workers run an earlier release than the job's program.",
@@ -96,6 +103,7 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
             String wait,
             int running,
             Requirements demand,
+            CommandHints commands,
             Function<GridWorker, String> obstacle) {
         String forWorker = wait + (demand.isForTrustedWorkersOnly() ? " for a trusted worker" : " for a worker");
         List<GridWorker> fit = workers.stream()
@@ -133,6 +141,7 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
                 wait,
                 running,
                 demand,
+                commands,
                 obstacle);
     }
 
@@ -141,6 +150,7 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
             String wait,
             int running,
             Requirements demand,
+            CommandHints commands,
             Function<GridWorker, String> obstacle) {
         JobNeeds needs = demand.needs();
         Optional<String> unmet = unmet(demand, workers);
@@ -164,7 +174,8 @@ record TaskWaitReason(Finding verdict, List<GridWorker> available) {
         // Without a running task, nothing shows that the slots are occupied.
         String summary = wait + (running == 0 ? " to be taken by a worker." : " for a free slot.");
         String evidence = running == 0
-                ? "The grid has " + slots + " for this job; “gridspace jobs” shows whether other jobs occupy them."
+                ? "The grid has " + slots + " for this job; " + commands.forGrid("jobs")
+                        + " shows whether other jobs occupy them."
                 : QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has " + slots
                         + " for this job.";
         return new TaskWaitReason(Finding.sanitized(JobCauses.WAITING, Finding.OK, summary, evidence, ""), available);

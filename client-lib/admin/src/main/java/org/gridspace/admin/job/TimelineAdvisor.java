@@ -1,8 +1,13 @@
 package org.gridspace.admin.job;
 
+import static org.gridspace.common.QuantityFormat.count;
+
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
+import org.gridspace.admin.timeline.Advice;
 import org.gridspace.admin.timeline.JobFacts;
 import org.gridspace.admin.timeline.JobTimelines;
 import org.gridspace.client.RemoteSpace;
@@ -17,11 +22,27 @@ public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
             "");
 
     @Override
-    public List<Finding> advise(JobSummary job, RemoteSpace space) {
+    public List<Finding> advise(JobSummary job, RemoteSpace space, CommandHints commands) {
         Stream<Finding> advice = timelines.advice(space, facts(job)).stream();
-        boolean isConsuming = job.isOpen() && timelines.isOfConsumer(space, facts(job));
-        return Stream.concat(advice, isConsuming ? Stream.of(CONSUMER) : Stream.of())
+        return Stream.concat(
+                        advice,
+                        ofConsumer(job, commands).filter(_ -> timelines.isOfConsumer(space, facts(job))).stream())
                 .toList();
+    }
+
+    /** Returns what there is to say about a job if it belongs to a consumer. */
+    static Optional<Finding> ofConsumer(JobSummary job, CommandHints commands) {
+        if (job.isOpen() || job.failed() <= 0) {
+            return job.isOpen() ? Optional.of(CONSUMER) : Optional.empty();
+        }
+        return Optional.of(Finding.sanitized(
+                Advice.FAILED_ATTEMPTS,
+                Finding.WARN,
+                "The consumer has stopped, and " + count(job.failed()) + " of "
+                        + count(job.submitted(), "attempt", "attempts") + " failed.",
+                "A failed entry stays in its space until an attempt succeeds, and is dead after its last attempt.",
+                "Run " + commands.forSpace("dead")
+                        + " to see which entries are dead, and why. Its option --revive makes them ready again."));
     }
 
     /** Returns the part of a summary that the analysis of timings needs. */

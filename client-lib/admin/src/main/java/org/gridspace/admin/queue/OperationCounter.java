@@ -1,17 +1,27 @@
 package org.gridspace.admin.queue;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.gridspace.insight.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accumulates the operation counts of a space across polls and leader changes. All hosts have the same counts, except for
- * reads, which only the leader counts. Confined to one thread at a time.
+ * Accumulates the operation counts of a space across polls and leader changes, and derives their rates. All hosts have the same counts, except for
+ * reads, which only the leader counts. Thread-safe.
  */
 public final class OperationCounter {
-    private final Map<Integer, Count> totals = new HashMap<>();
+    private static final long MIN_RATE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_STEPS = 360;
+
+    /** The totals at each step, followed by those from which the latest rates were computed. */
+    private final List<Sample> samples = new ArrayList<>();
+
+    private Rates rates = new Rates(0, 0, 0, 0, 0);
     private final Map<String, Long> readsAt = new HashMap<>();
     private Count total = new Count(0, 0, 0);
     private Answer.@Nullable Figures last;
@@ -29,11 +39,31 @@ public final class OperationCounter {
     public record Reading(Answer.Figures figures, Count total) {}
 
     /**
+     * The operations per second during an interval.
+     *
+     * @param at the space time at the end of the interval
+     * @param entries the number of entries at that time
+     */
+    public record Rates(long at, double written, double taken, double read, long entries) {}
+
+    private record Sample(long atMillis, long nanos, Count total, long entries) {
+        Rates since(Sample before) {
+            double seconds = Math.max(1, nanos - before.nanos) / 1e9;
+            return new Rates(
+                    atMillis,
+                    (total.written - before.total.written) / seconds,
+                    (total.taken - before.total.taken) / seconds,
+                    (total.read - before.total.read) / seconds,
+                    entries);
+        }
+    }
+
+    /**
      * Adds the counters that a host has reported.
      *
      * @param place identifies the host
      */
-    public Reading update(Answer.Figures figures, String place) {
+    public synchronized Reading update(Answer.Figures figures, String place, long nanos) {
         Answer.Figures before = last;
         long reads =
                 figures.types().stream().mapToLong(Answer.TypeFigures::read).sum();
@@ -46,7 +76,25 @@ public final class OperationCounter {
         }
         readsAt.put(place, reads);
         last = figures;
+        long entries =
+                figures.types().stream().mapToLong(Answer.TypeFigures::entries).sum();
+        add(new Sample(figures.nowMillis(), nanos, total, entries));
         return new Reading(figures, total);
+    }
+
+    /** Ignores a poll that follows the previous one too closely for a meaningful rate. */
+    private void add(Sample sample) {
+        int size = samples.size();
+        if (size > 0 && sample.nanos - samples.getLast().nanos < MIN_RATE_NANOS) {
+            return;
+        }
+        rates = sample.since(size == 0 ? sample : samples.getLast());
+        if (size > 1 && samples.getLast().nanos - samples.get(size - 2).nanos < STEP_NANOS) {
+            samples.removeLast();
+        } else if (size > MAX_STEPS) {
+            samples.removeFirst();
+        }
+        samples.add(sample);
     }
 
     private void count(Answer.Figures figures, List<Answer.TypeFigures> before, long reads) {
@@ -57,7 +105,7 @@ public final class OperationCounter {
         for (Answer.TypeFigures now : figures.types()) {
             Answer.TypeFigures then =
                     earlier.getOrDefault(now.type(), new Answer.TypeFigures(now.type(), 0, 0, 0, 0, 0, 0));
-            totals.put(now.type(), of(now.type()).plus(now.written() - then.written(), now.taken() - then.taken(), 0));
+
             written += now.written() - then.written();
             taken += now.taken() - then.taken();
         }
@@ -65,12 +113,19 @@ public final class OperationCounter {
     }
 
     /** Returns the totals for all types. */
-    public Count total() {
+    public synchronized Count total() {
         return total;
     }
 
-    /** Returns the totals for one type, without reads. */
-    public Count of(int type) {
-        return totals.getOrDefault(type, new Count(0, 0, 0));
+    /** Returns the latest rates. They are 0 after the first poll. */
+    public synchronized Rates rates() {
+        return rates;
+    }
+
+    /** Returns the rates of the last hour in steps of about ten seconds, oldest first. The last step may be shorter. */
+    public synchronized List<Rates> history() {
+        return IntStream.range(1, samples.size())
+                .mapToObj(i -> samples.get(i).since(samples.get(i - 1)))
+                .toList();
     }
 }

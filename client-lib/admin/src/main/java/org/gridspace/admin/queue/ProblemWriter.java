@@ -28,25 +28,29 @@ final class ProblemWriter {
         this.name = queue.name();
     }
 
-    /** Describes the first symptom. The evidence ends with the titles of the others. */
-    Finding of(List<Symptom> symptoms) {
-        Symptom first = symptoms.get(0);
-        Part main = first.main();
-        List<String> evidence = new ArrayList<>(evidence(first));
-        symptoms.stream().skip(1).forEach(other -> evidence.add("Also: " + title(other)));
+    Finding of(Symptom symptom) {
+        Part main = symptom.main();
         return Finding.of(
-                        first.cause().word(),
-                        first.cause().level(),
-                        title(first),
-                        evidence.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(" ")),
-                        remedy(first))
+                        symptom.cause().word(),
+                        symptom.cause().level(),
+                        title(symptom),
+                        evidence(symptom).stream()
+                                .filter(each -> !each.isEmpty())
+                                .collect(Collectors.joining(" ")),
+                        remedy(symptom))
                 .about(figures.className(), Words.of(main.state()), main.entry())
-                .onPage((first.cause() == QueueCause.DEAD ? Finding.DEAD_PAGE : "queue/") + figures.className());
+                .onPage((symptom.cause() == QueueCause.DEAD ? Finding.DEAD_PAGE : "queue/") + figures.className());
+    }
+
+    /** A problem is younger than its minute only if the host has restarted, and does not know the true age. */
+    private String age(Part part) {
+        long millis = queue.since(part.millis());
+        return (millis < QueueRule.PATIENCE_MILLIS ? "at least " : "") + time(millis);
     }
 
     private String title(Symptom symptom) {
         Part main = symptom.main();
-        String waited = time(queue.since(main.millis()));
+
         boolean isOne = symptom.shown().isOne();
         String entries = symptom.shown().with(name + " entry", name + " entries");
         String conditions = main.isMixed() ? "" : Words.conditions(main.consumer());
@@ -57,7 +61,7 @@ final class ProblemWriter {
             case FAILING -> "The consumers of " + name + " mostly fail: " + latestReason(Words.SHORT);
             case UNWANTED ->
                 entries + (conditions.isEmpty() ? "" : " with " + conditions) + (isOne ? " has" : " have")
-                        + " had no consumer for " + waited + ".";
+                        + " had no consumer for " + age(main) + ".";
             case REFUSED -> "The space refuses the claims of " + name + ", and " + waiting(symptom) + ".";
             case STALLED -> "The consumers of " + name + " finish nothing, and " + waiting(symptom) + ".";
             case PAUSED -> "The class " + name + " is paused, and " + waiting(symptom) + ".";
@@ -113,7 +117,7 @@ final class ProblemWriter {
     private List<String> evidence(Symptom symptom) {
         var sentences = new ArrayList<String>();
         Part main = symptom.main();
-        String longest = time(queue.since(main.millis()));
+
         if (symptom.cause() == QueueCause.RELEASE || symptom.cause() == QueueCause.FAILING) {
             Failures latest = figures.attempts().failures();
             int inARow = figures.attempts().inARow();
@@ -130,25 +134,27 @@ final class ProblemWriter {
                                     + (part.isBacklog() ? "waiting" : Words.of(part.state())) + ".")
                     .forEach(sentences::add);
         } else if (main.isBacklog()) {
-            sentences.add("The oldest entry has waited " + longest + ".");
+            sentences.add("The oldest entry has waited " + time(queue.since(main.millis())) + ".");
             sentences.add(symptom.cause() == QueueCause.REFUSED ? queue.refusal() : queue.rates());
-            sentences.add(figures.limit().claims() == 0 ? "" : "The class is limited to " + queue.limit() + ".");
+            if (figures.limit().claims() > 0 && symptom.cause() != QueueCause.LIMIT) {
+                sentences.add("The class is limited to " + queue.limit() + ".");
+            }
             symptom.parts().stream().filter(Part::isBehind).map(queue::evidence).forEach(sentences::add);
         } else {
             sentences.add(
                     symptom.cause() == QueueCause.POISON
-                            ? "#" + main.entry() + " has been failing for " + longest + "."
+                            ? "#" + main.entry() + " has been failing for " + age(main) + "."
                             : "");
             boolean isQuoted = symptom.cause() != QueueCause.BACKOFF;
-            sentences.add(isQuoted ? "" : "The end of that series does not prove that these entries will succeed.");
+
             symptom.parts().forEach(part -> sentences.add(queue.evidence(part, isQuoted)));
         }
         return sentences;
     }
 
     private String remedy(Symptom symptom) {
-        String retry = queue.command("queues retry", figures.className(), "");
-        String revive = queue.command("dead", figures.className(), " --revive");
+        String retry = queue.commands().forClass("queues retry", figures.className(), "");
+        String revive = queue.commands().forClass("dead", figures.className(), "--revive");
         String again = symptom.main().state() == AccountFigures.State.DEAD
                 ? "revive the entries with " + revive
                 : "retry the entries with " + retry
@@ -161,7 +167,8 @@ final class ProblemWriter {
             case UNWANTED -> "Start their consumer, or remove the entries.";
             case REFUSED -> "Remove the cause that the refusal names. The consumers then continue.";
             case STALLED -> "A handler may hang, be slow or lack a worker. Look at its stack, and give it a timeout.";
-            case PAUSED -> "Resume the class with " + queue.command("queues resume", figures.pausedClass(), "") + ".";
+            case PAUSED ->
+                "Resume the class with " + queue.commands().forClass("queues resume", figures.pausedClass(), "") + ".";
             case FLOOD ->
                 "Slow down the writer of these entries, or allow more of them to be handled."
                         + (figures.consumers().stream()
@@ -170,15 +177,18 @@ final class ProblemWriter {
                                 : "");
             case LIMIT ->
                 "Raise the limit with "
-                        + queue.command("queues limit", figures.limit().className(), " " + limitNeeded())
+                        + queue.commands()
+                                .forClass(
+                                        "queues limit",
+                                        figures.limit().className(),
+                                        limitNeeded().toString())
                         + ", or write fewer entries.";
             case BUSY -> "Add threads, slots or consumers." + slotsNeeded();
             case POISON ->
                 "If the cause is gone, retry with " + retry
                         + ". Otherwise correct the program, or edit or remove the entry.";
             case BACKOFF ->
-                "If their cause is gone, retry them now with " + retry
-                        + ". An entry that fails in its last attempt is dead. Otherwise wait up to "
+                "Retry them now with " + retry + ", which uses an attempt of each, or wait up to "
                         + time(figures.attempts().dueMillis() - queue.nowMillis()) + ".";
             case DEAD ->
                 "No program receives a dead entry until you revive it with " + revive

@@ -1,5 +1,7 @@
 package org.gridspace.admin.queue;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.gridspace.admin.finding.Finding;
 
 /** The causes of the problems of a queue or a full space, most important first. */
@@ -25,13 +27,20 @@ public enum QueueCause {
     BUSY,
     /** Some entries keep failing. */
     POISON,
-    /** An outage is over, but some of its entries are not due for more than a minute. */
+    /** An entry that failed in an outage has succeeded, or the consumers were replaced, but other entries of that outage are not due for more than a minute. */
     BACKOFF,
     DEAD;
 
     /** Returns the value of {@link Finding#cause}. */
     public String word() {
         return Words.of(this);
+    }
+
+    /** Returns the cause of a finding, unless the finding is of another kind. */
+    public static Optional<QueueCause> of(Finding finding) {
+        return Stream.of(values())
+                .filter(each -> each.word().equals(finding.cause()))
+                .findFirst();
     }
 
     String level() {

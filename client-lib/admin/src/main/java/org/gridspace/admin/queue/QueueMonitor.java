@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.Answers;
 import org.gridspace.admin.session.ClientNameCache;
@@ -50,7 +51,7 @@ public final class QueueMonitor {
     }
 
     /** Asks the space about its queues, unless it has many classes and has just been asked. */
-    public Result update(SpaceClient space, Answer.Figures figures) throws Exception {
+    public Result update(SpaceClient space, CommandHints commands, Answer.Figures figures) throws Exception {
         if (figures.lastEntry() < lastEntry || last != null && figures.nowMillis() < last.nowMillis()) {
             last = null; // another space has replaced this one
         }
@@ -58,13 +59,11 @@ public final class QueueMonitor {
         boolean isDue = last == null
                 || figures.nowMillis() - last.nowMillis()
                         >= (last.classes().size() - 1) / Question.MOST_LINES * PAGE_MILLIS;
-        return isDue
-                ? update(space.address().name(), Answers.get(space.queries().accounts()))
-                : result;
+        return isDue ? update(commands, Answers.get(space.queries().accounts())) : result;
     }
 
     /** Records a poll, and describes the classes. */
-    Result update(String space, Answer.Accounts answer) {
+    Result update(CommandHints commands, Answer.Accounts answer) {
         boolean isSameLeader =
                 last != null && last.termMillis() == answer.termMillis() && last.hostMillis() == answer.hostMillis();
         Map<String, Followed> current = new HashMap<>();
@@ -75,9 +74,12 @@ public final class QueueMonitor {
                     : known == null ? QueueHistory.NEW : known.history;
             current.put(each.className(), new Followed(each, before.next(each, isSameLeader)));
         }
+        // A host that has just started knows neither the ages of entries nor the consumers that left before.
+        boolean hasForgotten = last != null
+                && answer.nowMillis() - Math.max(answer.termMillis(), answer.hostMillis()) < QueueRule.PATIENCE_MILLIS;
         classes = current;
         last = answer;
-        SpaceAccount account = SpaceAccount.of(space, answer);
+        SpaceAccount account = SpaceAccount.of(commands, answer, hasForgotten ? result.problems : List.of());
         Map<String, Finding> problems = account.problemsByClass();
         List<QueueSummary> summaries = new ArrayList<>();
         for (QueueAccount queue : account.queues()) {

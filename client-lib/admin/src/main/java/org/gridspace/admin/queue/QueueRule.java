@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Attempts;
@@ -14,8 +15,8 @@ import org.gridspace.insight.AccountFigures.State;
 
 /**
  * Decides whether a queue has a problem. It has one if entries are dead, or have for a minute been failing, paused, unwanted or in
- * a backlog that does not shrink. A backlog behind a limit or a flood also counts if it has grown for a minute. The largest such
- * state is the cause. Entries that are behind another count under that entry's state. Stateless.
+ * a backlog that does not shrink. A backlog behind a limit or a flood also counts if it has grown for a minute. Each such
+ * state is one problem. Entries that are behind another count under that entry's state. Stateless.
  */
 final class QueueRule {
     static final long PATIENCE_MILLIS = 60_000;
@@ -45,8 +46,9 @@ final class QueueRule {
      * Returns the findings of a queue, largest first.
      *
      * @param refusesResults whether the space is so full that it keeps the consumers from finishing, which explains any backlog
+     * @param lasting the names of the states that are known to have lasted for a minute, although the host cannot tell
      */
-    static List<Symptom> symptoms(QueueView queue, boolean refusesResults) {
+    static List<Symptom> symptoms(QueueView queue, boolean refusesResults, Set<String> lasting) {
         AccountFigures figures = queue.figures();
         boolean mostlyFails = mostlyFails(figures);
         Map<State, List<Part>> byState = figures.parts().stream()
@@ -54,7 +56,7 @@ final class QueueRule {
                         part -> countsUnder(part, mostlyFails), () -> new EnumMap<>(State.class), Collectors.toList()));
         return byState.entrySet().stream()
                 .flatMap(each -> each.getValue().stream()
-                        .filter(part -> isOverdue(part, queue, refusesResults))
+                        .filter(part -> isOverdue(part, queue, refusesResults, lasting))
                         .max(Comparator.comparing((Part part) -> !part.isBacklog())
                                 .thenComparingLong(Part::count))
                         .map(main -> new Symptom(causeOf(main, each.getValue(), figures), main, each.getValue()))
@@ -80,8 +82,8 @@ final class QueueRule {
                 || failed >= MIN_FAILURES && 2 * failed > attempts.failures().size();
     }
 
-    private static boolean isOverdue(Part part, QueueView queue, boolean refusesResults) {
-        boolean isOld = queue.since(part.millis()) >= PATIENCE_MILLIS;
+    private static boolean isOverdue(Part part, QueueView queue, boolean refusesResults, Set<String> lasting) {
+        boolean isOld = queue.since(part.millis()) >= PATIENCE_MILLIS || lasting.contains(Words.of(part.state()));
         AccountFigures figures = queue.figures();
         if (part.isBacklog()) {
             boolean isOverrun = figures.trend().grows()

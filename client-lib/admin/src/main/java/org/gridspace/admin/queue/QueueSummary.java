@@ -2,7 +2,6 @@ package org.gridspace.admin.queue;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumers the processes that take these entries
  * @param finding the cause in coarser words: {@code paused}, {@code failing}, {@code stuck}, {@code growing}, {@code blocked},
  *     {@code returning} or {@code dead}; empty if the class has no problem
- * @param cause the {@linkplain Finding#cause cause} of the class's problem, or empty
+ * @param cause the {@linkplain Finding#cause cause} of the class's largest problem, or empty
  * @param troubled the {@linkplain Finding#state state} of the entries that have this problem, or empty
  * @param data whether nobody has ever taken or asked for an entry of the class
  * @param pausedClass the name of the class or superclass that is paused, or empty
@@ -176,7 +175,7 @@ public record QueueSummary(
     }
 
     private static String findingOf(Finding problem, long behindDead) {
-        return switch (QueueCause.valueOf(problem.cause().toUpperCase(Locale.ROOT))) {
+        return switch (QueueCause.of(problem).orElseThrow()) {
             case RELEASE, FAILING -> "failing";
             case UNWANTED, REFUSED, STALLED -> "stuck";
             case PAUSED -> "paused";

@@ -5,6 +5,7 @@ import static org.gridspace.common.QuantityFormat.rate;
 import static org.gridspace.common.QuantityFormat.time;
 
 import java.util.Optional;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.common.Texts;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Part;
@@ -17,16 +18,11 @@ import org.gridspace.insight.Trend;
  *
  * @param name the name by which people know the class
  */
-record QueueView(String space, String name, AccountFigures figures, long nowMillis) {
+record QueueView(CommandHints commands, String name, AccountFigures figures, long nowMillis) {
     private static final double HOUR_SECONDS = 3600;
 
     long since(long millis) {
         return Math.max(0, nowMillis - millis);
-    }
-
-    /** Returns a quoted command for this space and a class. */
-    String command(String verb, String className, String options) {
-        return "“gridspace " + verb + " " + Texts.shellWord(space) + " " + Texts.shellWord(className) + options + "”";
     }
 
     ClaimLimit limit() {
@@ -42,7 +38,7 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
         return evidence(part, false);
     }
 
-    /** @param isQuoted whether a title already quotes the start of the most frequent reason */
+    /** @param isQuoted whether a title already names the pause, or quotes the start of the most frequent reason */
     String evidence(Part part, boolean isQuoted) {
         if (part.isBehind()) {
             String group = part.key().shown() == null ? "the largest group" : key(Words.value(part.key()));
@@ -57,7 +53,10 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
             case POSTPONED -> (due(part) + " " + reasonOf(part, isQuoted)).strip();
             case RETRYING -> reasonOf(part, isQuoted);
             case DEAD -> (reasonOf(part, isQuoted) + skippedWrites()).strip();
-            case PAUSED -> "The class " + Texts.cleaned(figures.pausedClass(), Words.LONG) + " is paused.";
+            case PAUSED ->
+                isQuoted && figures.pausedClass().equals(figures.className())
+                        ? ""
+                        : "The class " + Texts.cleaned(figures.pausedClass(), Words.LONG) + " is paused.";
             case LIMITED -> ("The class is limited to " + limit() + ". " + rates()).strip();
             case BUSY -> figures.refusal().isEmpty() ? ("The consumers are busy. " + rates()).strip() : refusal();
             case UNWANTED -> lastConsumer(part);

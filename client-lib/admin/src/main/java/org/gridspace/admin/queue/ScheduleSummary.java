@@ -16,9 +16,7 @@ import org.gridspace.admin.finding.Finding;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.Schedule;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.client.SpaceQueries;
 import org.gridspace.common.Texts;
-import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
@@ -39,8 +37,10 @@ public record ScheduleSummary(String name, String times, long dueMillis, long le
 
     /** Returns all schedules by name. */
     public static CompletableFuture<List<ScheduleSummary>> read(SpaceClient space, long timeOfDayMillis) {
-        return rowsAfter(space.queries(), 0, new ArrayList<>()).thenCompose(rows -> {
-            var each = rows.stream().map(row -> whole(space.queries(), row)).toList();
+        return rowsAfter(space, 0, new ArrayList<>()).thenCompose(rows -> {
+            var each = rows.stream()
+                    .map(row -> row.completed(space, "name", "schedule"))
+                    .toList();
             return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
                     .thenApply(done -> each.stream()
                             .map(entry -> of(entry.join(), timeOfDayMillis))
@@ -51,27 +51,16 @@ public record ScheduleSummary(String name, String times, long dueMillis, long le
         });
     }
 
-    private static CompletableFuture<List<Row>> rowsAfter(SpaceQueries space, long entry, List<Row> rows) {
+    private static CompletableFuture<List<RowFields>> rowsAfter(SpaceClient space, long entry, List<RowFields> rows) {
         var all = new Filter(ScheduledTime.class.getName(), List.of());
-        return space.look(new Question.Browse(all, entry, false, Question.MOST_LINES), Answer.Page.class)
-                .thenCompose(page -> {
-                    rows.addAll(page.rows());
+        return space.queries()
+                .look(new Question.Browse(all, entry, false, Question.MOST_LINES), Answer.Page.class)
+                .thenCompose(page -> RowFields.in(space, page).thenCompose(found -> {
+                    rows.addAll(found);
                     return page.end()
                             ? CompletableFuture.completedFuture(rows)
                             : rowsAfter(space, page.reached(), rows);
-                });
-    }
-
-    /** A list cuts long values off, so such an entry is read again. */
-    private static CompletableFuture<RowFields> whole(SpaceQueries space, Row listed) {
-        CompletableFuture<Row> row = listed.cells().stream().allMatch(cell -> cell.shown() == null || cell.isWhole())
-                ? CompletableFuture.completedFuture(listed)
-                : space.look(new Question.Inspect(listed.entry()), Answer.Page.class)
-                        .thenApply(page ->
-                                page.rows().isEmpty() ? listed : page.rows().getFirst());
-        return row.thenCombine(
-                space.typesOf(List.of(listed.type())),
-                (found, types) -> new RowFields(found, types.getOrDefault(found.type(), EntryType.ANY)));
+                }));
     }
 
     private static ScheduleSummary of(RowFields entry, long timeOfDayMillis) {

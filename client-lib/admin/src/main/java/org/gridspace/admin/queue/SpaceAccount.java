@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.QueueRule.Symptom;
 import org.gridspace.client.SpaceClient;
@@ -22,7 +23,7 @@ import org.gridspace.insight.Answer;
  * The accounts of a space's queues, and the problems that follow from them. Immutable.
  *
  * @param queues all of the user's classes. Those with a problem are first, so that no limit on a list hides them, and then the largest
- * @param problems at most one for each class and one for a full space, most important first
+ * @param problems the largest problem of each class and that of a full space, most important first, followed by all others
  */
 public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
     /** The size below which a class cannot be what has filled a disk. */
@@ -40,32 +41,44 @@ public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
 
     /** Asks a space for its account, which needs the right {@code read}. */
     public static CompletableFuture<SpaceAccount> read(SpaceClient space) {
-        return space.queries().accounts().thenApply(answer -> of(space.address().name(), answer));
+        return space.queries()
+                .accounts()
+                .thenApply(answer -> of(new CommandHints(space.address().name(), ""), answer));
     }
 
-    /** Applies the rule to the answer of the space with the given name. */
-    public static SpaceAccount of(String space, Answer.Accounts answer) {
+    /** Applies the rule to the answer of a space. */
+    public static SpaceAccount of(CommandHints commands, Answer.Accounts answer) {
+        return of(commands, answer, List.of());
+    }
+
+    /** @param earlier problems that need not last for another minute if their entries are still in the same state */
+    static SpaceAccount of(CommandHints commands, Answer.Accounts answer, List<Finding> earlier) {
+        Map<String, Set<String>> lasting = earlier.stream()
+                .collect(Collectors.groupingBy(
+                        Finding::className, Collectors.mapping(Finding::state, Collectors.toSet())));
         UnaryOperator<String> names =
                 namesOf(answer.classes().stream().map(AccountFigures::className).toList());
         List<QueueAccount> queues = new ArrayList<>();
-        List<Map.Entry<QueueCause, Finding>> problems = new ArrayList<>();
+        List<Finding> problems = new ArrayList<>();
+        List<Finding> others = new ArrayList<>();
         for (AccountFigures figures :
                 answer.classes().stream().sorted(LARGEST_FIRST).toList()) {
-            var queue = new QueueView(space, names.apply(figures.className()), figures, answer.nowMillis());
+            var queue = new QueueView(commands, names.apply(figures.className()), figures, answer.nowMillis());
             queues.add(QueueAccount.of(queue));
-            List<Symptom> symptoms = QueueRule.symptoms(queue, answer.shortage().refusesResults());
-            if (!symptoms.isEmpty()) {
-                problems.add(Map.entry(symptoms.get(0).cause(), new ProblemWriter(queue).of(symptoms)));
+            List<Symptom> symptoms = QueueRule.symptoms(
+                    queue, answer.shortage().refusesResults(), lasting.getOrDefault(figures.className(), Set.of()));
+            for (int i = 0; i < symptoms.size(); i++) {
+                (i == 0 ? problems : others).add(new ProblemWriter(queue).of(symptoms.get(i)));
             }
         }
         if (answer.shortage().refusesWrites()) {
-            problems.add(Map.entry(QueueCause.FULL, full(space, names.apply(answer.largestClass()), answer)));
+            problems.add(full(commands.space(), names.apply(answer.largestClass()), answer));
         }
-        problems.sort(Map.Entry.comparingByKey());
-        List<Finding> findings = problems.stream().map(Map.Entry::getValue).toList();
-        Set<String> troubled = findings.stream().map(Finding::className).collect(Collectors.toSet());
+        problems.sort(Comparator.comparing(problem -> QueueCause.of(problem).orElseThrow()));
+        problems.addAll(others);
+        Set<String> troubled = problems.stream().map(Finding::className).collect(Collectors.toSet());
         queues.sort(Comparator.comparing(queue -> !troubled.contains(queue.className())));
-        return new SpaceAccount(queues, findings);
+        return new SpaceAccount(queues, problems);
     }
 
     /** Returns a function that shortens a class name to its simple name, unless another of the classes has the same. */
@@ -100,10 +113,10 @@ public record SpaceAccount(List<QueueAccount> queues, List<Finding> problems) {
                 .onPage(className.isEmpty() ? "" : "queue/" + className);
     }
 
-    /** Returns the problem of each class's queue, which is never that of a full space. */
+    /** Returns the largest problem of each class's queue, which is never that of a full space. */
     Map<String, Finding> problemsByClass() {
         return problems.stream()
                 .filter(each -> !each.cause().equals(QueueCause.FULL.word()))
-                .collect(Collectors.toMap(Finding::className, each -> each));
+                .collect(Collectors.toMap(Finding::className, each -> each, (first, _) -> first));
     }
 }

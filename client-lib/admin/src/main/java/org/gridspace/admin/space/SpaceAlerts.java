@@ -52,9 +52,10 @@ public final class SpaceAlerts {
                 .filter(RequestRefused.class::isInstance)
                 .findFirst()
                 .map(refusal -> Finding.of(
-                        Finding.BAD,
-                        "Cannot inspect the space " + space + ".",
-                        "The query was refused: " + refusal.getMessage() + "."));
+                                Finding.BAD,
+                                "Cannot inspect the space " + space + ".",
+                                "The query was refused: " + refusal.getMessage() + ".")
+                        .withCause(Finding.QUERY_REFUSED));
     }
 
     static Finding slow(String space, long ageMillis) {

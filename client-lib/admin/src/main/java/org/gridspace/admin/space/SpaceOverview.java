@@ -150,12 +150,10 @@ public record SpaceOverview(
      * @param name the simple class name
      * @param className the binary class name
      * @param entries the number of entries
-     * @param held how many of them are held by transactions, delayed or dead
+     * @param held how many of them are held by transactions or claims
      * @param delayed how many of them are delayed
      * @param dead how many of them are dead
      * @param bytes the total size of their fields
-     * @param written writes per second
-     * @param taken takes per second
      * @param version the fields that distinguish this version from other versions of the class; empty if there are no
      *     others
      * @param internal whether the grid itself uses the class, for example for tasks and results
@@ -169,36 +167,28 @@ public record SpaceOverview(
             long delayed,
             long dead,
             long bytes,
-            double written,
-            double taken,
             String version,
             boolean internal) {
         /** Describes the classes of a space, with the most entries first. */
-        static List<ClassFigures> of(Answer.Figures figures, Map<Integer, EntryType> types, OperationRateMeter meter) {
+        static List<ClassFigures> of(Answer.Figures figures, Map<Integer, EntryType> types) {
             var versions = new ClassVersionLabeler(types.values());
             return figures.types().stream()
-                    .map(each ->
-                            of(each, types.getOrDefault(each.type(), EntryType.ANY), meter.of(each.type()), versions))
+                    .map(each -> of(each, types.getOrDefault(each.type(), EntryType.ANY), versions))
                     .sorted(Comparator.comparingLong(ClassFigures::entries).reversed())
                     .toList();
         }
 
-        private static ClassFigures of(
-                Answer.TypeFigures figures,
-                EntryType type,
-                OperationRateMeter.Rates rates,
-                ClassVersionLabeler versions) {
+        private static ClassFigures of(Answer.TypeFigures figures, EntryType type, ClassVersionLabeler versions) {
+
             return new ClassFigures(
                     figures.type(),
                     EntryType.simpleName(type.className()),
                     type.className(),
                     figures.entries(),
-                    figures.held(),
+                    figures.held() - figures.delayed() - figures.dead(),
                     figures.delayed(),
                     figures.dead(),
                     figures.bytes(),
-                    rates.written(),
-                    rates.taken(),
                     versions.of(type),
                     !Story.isKeptFor(type));
         }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.job.JobInspector;
 import org.gridspace.admin.job.SpaceJobs;
@@ -62,20 +63,18 @@ public final class SpacePoller implements AutoCloseable {
     private final SpaceSilence silence = new SpaceSilence();
     private final SpaceDirectory spaceDirectory;
     private final ClientNameCache names = new ClientNameCache();
-    private final RateHistory history = new RateHistory();
+    private final OperationCounter counter = new OperationCounter();
     private final BlockedRequestMonitor waits;
     private final TaskWaitAnalyzer tasks;
     private final SpaceRightsLookup rights = new SpaceRightsLookup(this);
     private final Object pollLock = new Object();
     // The following fields are guarded by the lock above.
-    private final OperationCounter counter = new OperationCounter();
-    private final OperationRateMeter rateMeter = new OperationRateMeter();
     private final JobInspector inspector = new JobInspector(names);
     private final QueueMonitor queues = new QueueMonitor(names);
     private long startedNanos;
     private long lookedUpAt;
     private int round;
-    private String commandOptions = "";
+
     private List<TransactionSummary> transactions = List.of();
     private long unreachableSince;
     private @Nullable Exception failure;
@@ -83,6 +82,7 @@ public final class SpacePoller implements AutoCloseable {
     /** The milliseconds by which space time is ahead of the local clock. */
     private volatile long aheadMillis;
 
+    private volatile String commandOptions = "";
     private volatile SpaceReplicas replicas = SpaceReplicas.NONE;
 
     private volatile @Nullable SpaceClient client;
@@ -210,8 +210,13 @@ public final class SpacePoller implements AutoCloseable {
     }
 
     /** Returns the operation rates of the last hour. */
-    public List<?> history() {
-        return history.points();
+    public List<OperationCounter.Rates> history() {
+        return counter.history();
+    }
+
+    /** Returns the commands that findings about this space suggest. */
+    public CommandHints commands() {
+        return new CommandHints(name, commandOptions);
     }
 
     /** Returns the last day of the queues. */
@@ -358,9 +363,10 @@ public final class SpacePoller implements AutoCloseable {
                         ? refusal.orElse(SpaceAlerts.unreachable(name, now - unreachableSince, last != null))
                         : SpaceAlerts.denied(name, denial));
         otherAlerts = alerts;
-        jobs = denial == null ? jobs : null;
-        boolean isLoading = denial == null && refusal.isEmpty() && awayMillis < FIRST_ANSWER_MILLIS;
-        return last == null || denial != null
+        boolean isRefused = alerts.getFirst().refusesInspection();
+        jobs = isRefused ? null : jobs;
+        boolean isLoading = !isRefused && awayMillis < FIRST_ANSWER_MILLIS;
+        return last == null || isRefused
                 ? SpaceOverview.empty(name, alerts, replicas.hosts(), awayMillis, isLoading)
                 : last.overview.outdated(alerts, List.of(), awayMillis);
     }
@@ -379,27 +385,25 @@ public final class SpacePoller implements AutoCloseable {
         SpaceClient space = space();
         String place = space.queries().place();
         Answer.Figures figures = get(silence.watch(space.queries().look(new Question.Figures(), Answer.Figures.class)));
-        long nanos = System.nanoTime();
-        reading = counter.update(figures, place);
+        reading = counter.update(figures, place, System.nanoTime());
         Answer.Heaps heaps = get(space.queries().look(new Question.Heaps(), Answer.Heaps.class));
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
-        SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
+        commandOptions = round % 5 == 0 ? spaceDirectory.commandOptions() : commandOptions;
+        SpaceJobs found = inspector.read(space, commands(), figures, System.currentTimeMillis());
         refreshSlowParts(space, figures);
         var numbers = figures.types().stream().map(Answer.TypeFigures::type).toList();
-        boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
+
         Map<Integer, EntryType> types = get(space.queries().typesOf(numbers));
-        List<SpaceOverview.ClassFigures> classes = SpaceOverview.ClassFigures.of(figures, types, rateMeter);
+        List<SpaceOverview.ClassFigures> classes = SpaceOverview.ClassFigures.of(figures, types);
         Answer.Room room = get(space.queries().look(new Question.Room(), Answer.Room.class));
         SpaceOverview.Figures sums = sums(figures, room, classes);
-        if (hasCounted) {
-            history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
-        }
+
         var problems =
                 new ArrayList<>(SpaceAlerts.of(name, figures, replicas, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
-        QueueMonitor.Result queued = queues.update(space, figures);
+        QueueMonitor.Result queued = queues.update(space, commands(), figures);
         problems.addAll(queues.asideAlerts(queued.queues()));
-        queued.problems().forEach(each -> problems.add(each.withCommandOptions(commandOptions)));
+        problems.addAll(queued.problems());
         long lagMillis = get(SpaceTimeLag.readMillis(space));
         long timeOfDay = figures.nowMillis() + lagMillis;
         List<ScheduleSummary> schedules = get(ScheduleSummary.read(space, timeOfDay));
@@ -434,11 +438,11 @@ public final class SpacePoller implements AutoCloseable {
                 false);
     }
 
-    /** Refreshes the replicas, the options of commands, the transactions and the waits, which do not need every poll. */
+    /** Refreshes the replicas,  the transactions and the waits, which do not need every poll. */
     private void refreshSlowParts(SpaceClient space, Answer.Figures figures) throws Exception {
         if (round % 5 == 0) {
             replicas = spaceDirectory.replicas(name);
-            commandOptions = spaceDirectory.commandOptions();
+
             transactions = figures.transactions() == 0
                     ? List.of()
                     : new TransactionInspector(space, names, figures.nowMillis()).notable();
@@ -450,14 +454,14 @@ public final class SpacePoller implements AutoCloseable {
 
     private SpaceOverview.Figures sums(
             Answer.Figures figures, Answer.Room room, List<SpaceOverview.ClassFigures> classes) {
-        OperationRateMeter.Rates rates = rateMeter.all();
+        OperationCounter.Rates rates = counter.rates();
         return new SpaceOverview.Figures(
                 classes.stream().mapToLong(SpaceOverview.ClassFigures::entries).sum(),
                 classes.stream().mapToLong(SpaceOverview.ClassFigures::bytes).sum(),
                 rates.written(),
                 rates.taken(),
                 rates.read(),
-                rateMeter.untilMillis(),
+                rates.at(),
                 figures.heapUsed(),
                 figures.heapMost(),
                 figures.diskFree(),
@@ -516,9 +520,10 @@ public final class SpacePoller implements AutoCloseable {
                 .thenCompose(answer -> answer instanceof Answer.Explanation explanation
                         ? verdict(space, explanation, "")
                         : CompletableFuture.completedFuture(new WaitDiagnosis(
-                                Finding.OK,
-                                "The request is no longer waiting.",
-                                "It was served or timed out, or its client has disconnected.",
+                                Finding.of(
+                                        Finding.OK,
+                                        "The request is no longer waiting.",
+                                        "It was served or timed out, or its client has disconnected."),
                                 "",
                                 "",
                                 List.of(),
@@ -541,7 +546,7 @@ public final class SpacePoller implements AutoCloseable {
     CompletableFuture<WaitDiagnosis> verdict(SpaceClient space, Answer.Explanation explanation, String className) {
         return space.queries().typesOf(WaitExplainer.typesIn(explanation)).thenCompose(types -> {
             long now = nowMillis();
-            var explainer = new WaitExplainer(explanation, className, types, this::clientName, now);
+            var explainer = new WaitExplainer(explanation, className, types, this::clientName, now, commands());
             return tasks.refine(space, explanation, types, explainer);
         });
     }

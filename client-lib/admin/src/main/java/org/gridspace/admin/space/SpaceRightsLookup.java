@@ -73,7 +73,7 @@ public final class SpaceRightsLookup {
 
     /** A space tells its rules even to a member who may not read it. */
     private static boolean answers(SpaceOverview last) {
-        return last.awayMillis() == 0 || last.alerts().stream().anyMatch(Finding::deniesAccess);
+        return last.awayMillis() == 0 || last.alerts().stream().anyMatch(Finding::refusesInspection);
     }
 
     private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {

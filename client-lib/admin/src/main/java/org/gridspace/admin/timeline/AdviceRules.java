@@ -54,7 +54,7 @@ final class AdviceRules {
             return List.of();
         }
         List<Finding> all = new AdviceRules(job, timeline, details).all();
-        return details.submissions().isOfConsumer() ? ConsumerAdvice.adapt(all, job) : all;
+        return details.submissions().isOfConsumer() ? ConsumerAdvice.adapt(all) : all;
     }
 
     private List<Finding> all() {

@@ -1,8 +1,5 @@
 package org.gridspace.admin.timeline;
 
-import static org.gridspace.common.QuantityFormat.count;
-
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.admin.finding.Finding;
@@ -28,21 +25,13 @@ final class ConsumerAdvice {
 
     private ConsumerAdvice() {}
 
-    static List<Finding> adapt(List<Finding> all, JobFacts job) {
-        var adapted = new ArrayList<Finding>();
-        for (Finding advice : all) {
-            String remedy = REMEDIES.getOrDefault(advice.cause(), advice.remedy());
-            adapted.add(Advice.of(advice.cause(), advice.title(), advice.evidence(), remedy));
-        }
-        if (!job.isOpen() && job.failed() > 0) {
-            adapted.add(
-                    Advice.of(
-                            Advice.FAILED_ATTEMPTS,
-                            "The consumer has stopped, and " + count(job.failed()) + " of "
-                                    + count(job.submitted(), "attempt", "attempts") + " failed.",
-                            "A failed entry stays in its space until an attempt succeeds, and is dead after its last attempt.",
-                            "Run “gridspace dead” to see which entries are dead, and why. Its option --revive makes them ready again."));
-        }
-        return adapted;
+    static List<Finding> adapt(List<Finding> all) {
+        return all.stream()
+                .map(advice -> Advice.of(
+                        advice.cause(),
+                        advice.title(),
+                        advice.evidence(),
+                        REMEDIES.getOrDefault(advice.cause(), advice.remedy())))
+                .toList();
     }
 }

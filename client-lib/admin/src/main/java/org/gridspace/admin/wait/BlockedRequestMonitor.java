@@ -44,8 +44,8 @@ public final class BlockedRequestMonitor {
     private volatile int doubtful;
 
     /** A diagnosis, and whether it proves that the wait is normal. */
-    private record CachedDiagnosis(WaitDiagnosis verdict, boolean provesNormal, long atMillis) {
-        static CachedDiagnosis of(WaitDiagnosis verdict, Answer.Explanation found, long atMillis) {
+    private record CachedDiagnosis(Finding verdict, boolean provesNormal, long atMillis) {
+        static CachedDiagnosis of(Finding verdict, Answer.Explanation found, long atMillis) {
             boolean isComplete = found.fits() > 0
                     || found.proof().whole() && found.asked().wanted().size() == 1;
             return new CachedDiagnosis(verdict, isComplete && !verdict.level().equals(Finding.BAD), atMillis);
@@ -181,8 +181,8 @@ public final class BlockedRequestMonitor {
                 .thenCompose(answer -> answer instanceof Answer.Explanation explanation
                         ? diagnoser
                                 .apply(space, explanation)
-                                .thenAccept(verdict ->
-                                        verdicts.put(group.key(), CachedDiagnosis.of(verdict, explanation, now)))
+                                .thenAccept(verdict -> verdicts.put(
+                                        group.key(), CachedDiagnosis.of(verdict.finding(), explanation, now)))
                         : CompletableFuture.completedFuture(null));
         pending.put(group.key(), explained);
         explained.whenComplete((nothing, problem) -> pending.remove(group.key()));
@@ -243,7 +243,7 @@ public final class BlockedRequestMonitor {
                 since == 0 ? -1 : Math.max(0, now - since),
                 until == Long.MAX_VALUE ? -1 : Math.max(0, until - now),
                 known == null ? "" : known.verdict.level(),
-                known == null ? "" : known.verdict.says(),
+                known == null ? "" : known.verdict.title(),
                 group.isInternal);
     }
 }

@@ -27,9 +27,7 @@ final class HeldEntryAnalyzer {
         long present = found.found().fits() - proof.delayed() - proof.dead();
         if (proof.obstacle() == Answer.Obstacle.PAUSE) {
             return new WaitCause(
-                    Finding.WARN,
-                    new DiagnosisClaim.Advice(
-                            "Matching entries are ready, but their class is paused; `gridspace queues resume` resumes it."));
+                    Finding.WARN, new DiagnosisClaim.Advice("Matching entries are ready, but their class is paused."));
         } else if (proof.obstacle() == Answer.Obstacle.LIMIT) {
             return new WaitCause(
                     Finding.OK,

@@ -100,7 +100,7 @@ sealed interface HeldEntryClaim extends DiagnosisClaim {
                     + (attempts == 1 ? "once, with" : QuantityFormat.count(attempts) + " times, last with") + " “"
                     + Texts.cleaned(reason, MAX_REASON_CHARS)
                     + (reason.length() > MAX_REASON_CHARS ? "…" : "")
-                    + "”. Use `gridspace dead` to list, revive or remove dead entries.";
+                    + "”.";
         }
     }
 

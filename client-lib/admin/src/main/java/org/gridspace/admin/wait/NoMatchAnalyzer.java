@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gridspace.admin.field.FieldValueFormat;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.codec.ValueMismatch;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
@@ -133,11 +135,23 @@ final class NoMatchAnalyzer {
                                 List.of(new DiagnosisClaim.Advice("The template probably contains a typo."))));
     }
 
+    /** An unchecked entry may reveal a typo, so only a complete search proves that a wait is normal. */
     private WaitCause noSimilarValue() {
-        String level = found.isWhole() ? Finding.OK : Finding.UNCERTAIN; // an unchecked entry may reveal a typo
+        WaitCause cause = plainMismatch();
+        var limit = new DiagnosisClaim.Advice("A typo is not ruled out, because only "
+                + QuantityFormat.count(found.found().looked(), "entry was", "entries were") + " compared.");
+        return found.isWhole()
+                ? cause
+                : new WaitCause(
+                        Finding.UNCERTAIN,
+                        Stream.concat(cause.claims().stream(), Stream.of(limit)).toList(),
+                        cause.more());
+    }
+
+    private WaitCause plainMismatch() {
         if (demands.size() == 1) {
             return new WaitCause(
-                    level,
+                    Finding.OK,
                     List.of(new TemplateMatchClaim.NoneHas(found.having(), naming.name(), demands.get(0))),
                     others(0, false));
         }
@@ -149,10 +163,10 @@ final class NoMatchAnalyzer {
                 .orElse(-1);
         if (most >= 0 && found.missedAlone(most) > 1) {
             claims.add(new TemplateMatchClaim.AllBut(found.counted(), demands.get(most), found.missedAlone(most)));
-            return new WaitCause(level, claims, others(most, true));
+            return new WaitCause(Finding.OK, claims, others(most, true));
         }
         closest().ifPresent(claims::add);
-        return new WaitCause(level, claims, List.of());
+        return new WaitCause(Finding.OK, claims, List.of());
     }
 
     private List<DiagnosisClaim> others(int i, boolean otherwise) {

@@ -6,7 +6,7 @@ import java.util.List;
  * The reason why a request is blocked, as a list of sentences. Each sentence carries the facts that it states, so that
  * tests can verify them. Immutable.
  *
- * @param level the severity, as in {@link WaitDiagnosis#level}
+ * @param level the severity, as in {@link WaitDiagnosis#finding}
  * @param claims the claims that state the cause
  * @param more the claims about consequences and possible remedies
  */

@@ -9,10 +9,8 @@ import org.gridspace.insight.Answer;
  * Explains why a request is blocked or would block, with supporting evidence. The browser, the command line and the API
  * all show this diagnosis. Immutable.
  *
- * @param level {@code bad} if the request cannot be served in the current state, {@code warn} if another client holds
- *     the entry, {@code ok} for a normal wait, or empty if the entries that were checked prove neither
- * @param says the cause, in one or two sentences
- * @param more the consequences and possible remedies; may be empty
+ * @param finding the cause and its remedy. Its level is {@code bad} if the request cannot be served in the current state, {@code warn} if
+ *     another client holds the entry, {@code ok} for a normal wait, or empty if the entries that were checked prove neither
  * @param wanted the operation and its template
  * @param arguments the template as shell-quoted arguments for {@code gridspace why SPACE}
  * @param fields the column names for {@code nearest}
@@ -20,9 +18,7 @@ import org.gridspace.insight.Answer;
  * @param checks the checks that were made
  */
 public record WaitDiagnosis(
-        String level,
-        String says,
-        String more,
+        Finding finding,
         String wanted,
         String arguments,
         List<String> fields,
@@ -44,7 +40,8 @@ public record WaitDiagnosis(
                 + ". " + QuantityFormat.bytes(load.bytes())
                 + " of entries would have to move from the disk into the heap, and do not fit.";
         String remedy = "Leave that field out of the query, and select by a small field such as an ID.";
-        return new WaitDiagnosis(Finding.BAD, refusal, remedy, wanted, arguments, fields, nearest, checks);
+        return new WaitDiagnosis(
+                Finding.of("", Finding.BAD, refusal, "", remedy), wanted, arguments, fields, nearest, checks);
     }
 
     /**

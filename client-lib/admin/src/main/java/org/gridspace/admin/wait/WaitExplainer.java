@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.gridspace.admin.field.ConditionFormat;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
@@ -26,6 +28,7 @@ public final class WaitExplainer {
     private final Map<Integer, EntryType> types;
     private final LongFunction<String> clients;
     private final long now;
+    private final CommandHints commands;
     private final EntryClassNamer naming;
 
     /**
@@ -42,11 +45,13 @@ public final class WaitExplainer {
             String className,
             Map<Integer, EntryType> types,
             LongFunction<String> clients,
-            long now) {
+            long now,
+            CommandHints commands) {
         this.found = found;
         this.types = types;
         this.clients = clients;
         this.now = now;
+        this.commands = commands;
         this.naming = new EntryClassNamer(found, types, className);
         this.findings = new SearchFindings(found, naming.otherVersion().isPresent());
     }
@@ -63,27 +68,31 @@ public final class WaitExplainer {
 
     /** Returns the diagnosis. */
     public WaitDiagnosis verdict() {
-        return verdict(cause());
+        WaitCause cause = cause();
+        return verdict(Finding.of(
+                "", cause.level(), DiagnosisClaim.text(cause.claims()), DiagnosisClaim.text(cause.more()), remedy()));
     }
 
-    /**
-     * Returns a diagnosis with the same evidence, but with a cause that the caller has determined from other
-     * information.
-     */
-    public WaitDiagnosis because(String level, String summary, String more) {
-        return verdict(new WaitCause(
-                level,
-                List.of(new DiagnosisClaim.Advice(summary)),
-                more.isEmpty() ? List.of() : List.of(new DiagnosisClaim.Advice(more))));
+    private String remedy() {
+        if (found.proof().obstacle() == Answer.Obstacle.PAUSE) {
+            return commands.forSpace("queues") + " shows the paused classes, and its subcommand resume ends a pause.";
+        }
+        return found.proof().dead() == 0
+                ? ""
+                : commands.forSpace("dead") + " lists the dead entries, and can revive or remove them.";
     }
 
-    private WaitDiagnosis verdict(WaitCause cause) {
+    public CommandHints commands() {
+        return commands;
+    }
+
+    /** Returns a diagnosis with the same evidence, but with a cause that the caller has determined from other information. */
+    public WaitDiagnosis verdict(Finding cause) {
         var evidence = new DiagnosisEvidence(findings, types);
         List<String> fields = evidence.columns();
+        String facts = (cause.evidence() + " " + DiagnosisClaim.text(circumstances(cause.level()))).strip();
         return new WaitDiagnosis(
-                cause.level(),
-                DiagnosisClaim.text(cause.claims()),
-                DiagnosisClaim.text(more(cause)),
+                Finding.of(cause.cause(), cause.level(), cause.title(), facts, cause.remedy()),
                 (found.asked().takes() ? "take " : "read ") + naming.simpleName() + " · "
                         + ConditionFormat.brief(findings.demands()),
                 ConditionFormat.arguments(naming.className(), findings.demands()),
@@ -95,11 +104,15 @@ public final class WaitExplainer {
     /** Returns the cause with all of its claims. */
     WaitCause claims() {
         WaitCause cause = cause();
-        return new WaitCause(cause.level(), cause.claims(), more(cause));
+        return new WaitCause(
+                cause.level(),
+                cause.claims(),
+                Stream.concat(cause.more().stream(), circumstances(cause.level()).stream())
+                        .toList());
     }
 
-    private List<DiagnosisClaim> more(WaitCause cause) {
-        List<DiagnosisClaim> more = new ArrayList<>(cause.more());
+    private List<DiagnosisClaim> circumstances(String level) {
+        List<DiagnosisClaim> more = new ArrayList<>();
         if (found.there() > 0) {
             naming.otherVersion()
                     .map(other -> new EntryClassClaim.AlsoVersion(
@@ -113,7 +126,7 @@ public final class WaitExplainer {
             more.add(new WaitClaim.OneOf(found.asked().wanted().size()));
         }
         if (findings.isWait()) {
-            more.add(waited(cause.level()));
+            more.add(waited(level));
         }
         return more;
     }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.SpaceSessions;
 import org.gridspace.admin.space.SpaceAlerts;
@@ -17,6 +19,7 @@ import org.gridspace.insight.Answer;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
+import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskQueues;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +82,7 @@ class JobExplainerTest {
         }
         var session = new Answer.Client(WORKER_SESSION, "worker 17 elm", "", isWorkerConnected, LONG, 1, 0, 0);
         return new SpaceJobs(
-                name,
+                new CommandHints(name, "--tracker elm:4160"),
                 List.of(jobs),
                 new TaskLeases(leases, true),
                 new SpaceSessions(UUID.randomUUID(), List.of(session), true, 0));
@@ -241,7 +244,7 @@ class JobExplainerTest {
 
     private static Finding verdictWithoutSession(long stalledMillis, SpaceJobs... others) {
         var own = new SpaceJobs(
-                "farm",
+                new CommandHints("farm", ""),
                 List.of(job("render", "ada", 0, 0, stalledMillis)),
                 new TaskLeases(List.of(), true),
                 new SpaceSessions(UUID.randomUUID(), List.of(), true, 0));
@@ -289,7 +292,9 @@ class JobExplainerTest {
         assertThat(advised.verdict().cause()).isEqualTo(JobCauses.FAILED);
         assertThat(advised.notes()).containsExactly(ADVICE);
 
-        var ofConsumer = Finding.sanitized(Advice.FAILED_ATTEMPTS, "warn", "1 of 10 attempts failed.", "", "");
+        Finding ofConsumer = TimelineAdvisor.ofConsumer(advised, new CommandHints("my farm", "--local 7"))
+                .orElseThrow();
+        assertThat(ofConsumer.toString()).contains("1 of 10 attempts", "“gridspace dead 'my farm' --local 7”");
         JobSummary consumer = first(List.of(worker()), ended).withAdvice(List.of(ofConsumer));
         assertThat(consumer.verdict()).isEqualTo(ofConsumer);
         assertThat(consumer.notes()).isEmpty();
@@ -335,5 +340,17 @@ class JobExplainerTest {
         assertThat(verdictOfMapping(0, 1, 4_000).title())
                 .contains("1 of 6,000 elements failed", "4,000 of 6,000 elements were cancelled");
         assertThat(verdictOfMapping(2, 0, 0).cause()).isEqualTo(JobCauses.FINISHED);
+    }
+
+    @Test
+    void remedy_ofAJobWithoutWorkers_namesTheGrid() {
+        var demand = new TaskWaitReason.Requirements(17, SandboxDemand.PROCESS, "", null, new JobSpecEntry());
+        Function<String, String> remedy = options -> TaskWaitReason.of(
+                        "Tasks wait", 0, demand, List.of(), new CommandHints("farm", options), _ -> "")
+                .verdict()
+                .remedy();
+
+        assertThat(remedy.apply("--tracker elm:4160")).contains("“gridspace worker --tracker elm:4160”");
+        assertThat(remedy.apply("--local 7")).doesNotContain("gridspace worker");
     }
 }

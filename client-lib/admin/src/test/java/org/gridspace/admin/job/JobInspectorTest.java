@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jini.core.entry.Entry;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceQueries;
 import org.gridspace.insight.Answer;
@@ -91,7 +92,7 @@ class JobInspectorTest {
     }
 
     private List<JobSummary> lines(GridWorker... workers) throws Exception {
-        SpaceJobs jobs = inspector.read(master, NOW);
+        SpaceJobs jobs = inspector.read(master, new CommandHints("shop", ""), NOW);
         return jobs.summaries(List.of(workers), List.of(jobs));
     }
 
@@ -155,7 +156,9 @@ class JobInspectorTest {
                 .look(new Question.Figures(), Answer.Figures.class)
                 .get(30, TimeUnit.SECONDS);
         var later = new Answer.Figures(now.nowMillis() + 60_000, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, now.types());
-        assertThat(inspector.read(master, later, NOW).unfinished(List.of(worker("full"))))
+        assertThat(inspector
+                        .read(master, new CommandHints("shop", ""), later, NOW)
+                        .unfinished(List.of(worker("full"))))
                 .extracting(line -> line.verdict().cause())
                 .containsExactly(JobCauses.MASTER_SILENT);
     }

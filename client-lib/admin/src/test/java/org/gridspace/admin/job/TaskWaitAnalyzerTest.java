@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
-import org.gridspace.admin.ServedSpace;
 import org.gridspace.admin.entry.EntryBrowser;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.ConsolePermissions;
+import org.gridspace.admin.space.SingleSpaceDirectory;
 import org.gridspace.admin.space.SpacePoller;
 import org.gridspace.admin.wait.WaitDiagnosis;
 import org.gridspace.client.SpaceClient;
@@ -21,6 +21,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.TaskQueues;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -82,7 +83,8 @@ class TaskWaitAnalyzerTest {
     }
 
     private WaitDiagnosis why(GridWorker... workers) throws Exception {
-        try (var sight = new SpacePoller("farm", new ServedSpace(server, List.of(), List.of(workers)))) {
+        try (var sight = new SpacePoller(
+                "farm", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, () -> List.of(workers)))) {
             var entries = new EntryBrowser(sight);
             var job = new EntryBrowser.FieldCondition("job", "is", "uuid", JOB.toString());
             return entries.filter(ResultEntry.class.getName(), List.of(job))
@@ -95,24 +97,28 @@ class TaskWaitAnalyzerTest {
     @Test
     void gridWithoutWorkers_isNamed() throws Exception {
         WaitDiagnosis verdict = why();
-        assertThat(verdict.says()).isEqualTo("3 tasks of the job “render” are waiting, and the grid has no worker.");
-        assertThat(verdict.level()).isEqualTo(Finding.BAD);
+        assertThat(verdict.finding().title())
+                .isEqualTo("3 tasks of the job “render” are waiting, and the grid has no worker.");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.BAD);
     }
 
     @Test
     void weakSandboxes_areNamedWithWhatIsMissing() throws Exception {
         WaitDiagnosis verdict = why(worker("jvm", "all"));
-        assertThat(verdict.says()).contains("sandbox level os", "the grid has none");
-        assertThat(verdict.more()).contains("on elm has sandbox level jvm", "bubblewrap");
-        assertThat(verdict.level()).isEqualTo(Finding.BAD);
+        assertThat(verdict.finding().title()).contains("sandbox level os", "the grid has none");
+        assertThat(verdict.finding().more()).contains("on elm has sandbox level jvm", "bubblewrap");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.BAD);
     }
 
     @Test
     void workersOfOthers_areNamed() throws Exception {
         WaitDiagnosis verdict = why(worker("os", "own"));
-        assertThat(verdict.says()).contains("the only suitable worker runs only tasks of the user who started it");
-        assertThat(verdict.more()).contains("job's owner", "level full").doesNotContain("--sandbox");
-        assertThat(verdict.level()).isEqualTo(Finding.BAD);
+        assertThat(verdict.finding().title())
+                .contains("the only suitable worker runs only tasks of the user who started it");
+        assertThat(verdict.finding().more())
+                .contains("job's owner", "level full")
+                .doesNotContain("--sandbox");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.BAD);
     }
 
     @Test
@@ -126,9 +132,9 @@ class TaskWaitAnalyzerTest {
         spec.trustedOwners = "lab";
         spec.trustedWorkersOnly = true;
         write(spec);
-        assertThat(why(ofOwner("ken", TaskQueues.ATTRIBUTE)).says()).contains("for a trusted worker");
-        assertThat(why(ofOwner("lab", "unrelated")).says()).contains("earlier release");
-        assertThat(why(ofOwner("lab", TaskQueues.ATTRIBUTE)).says()).contains("to be taken by a worker");
+        assertThat(why(ofOwner("ken", TaskQueues.ATTRIBUTE)).finding().title()).contains("for a trusted worker");
+        assertThat(why(ofOwner("lab", "unrelated")).finding().title()).contains("earlier release");
+        assertThat(why(ofOwner("lab", TaskQueues.ATTRIBUTE)).finding().title()).contains("to be taken by a worker");
     }
 
     private static GridWorker ofOwner(String owner, String attribute) {
@@ -142,15 +148,15 @@ class TaskWaitAnalyzerTest {
         var held = master.takeHeld(QueuedTaskEntry.template(JOB, 0), HOUR, HOUR).future();
         assertThat(held.get(30, TimeUnit.SECONDS)).isPresent();
         WaitDiagnosis verdict = why(worker("full", "all"));
-        assertThat(verdict.says()).isEqualTo("2 tasks of the job “render” are waiting for a free slot.");
-        assertThat(verdict.more()).startsWith("1 task is running; the grid has 2 slots for this job.");
-        assertThat(verdict.level()).isEqualTo(Finding.OK);
+        assertThat(verdict.finding().title()).isEqualTo("2 tasks of the job “render” are waiting for a free slot.");
+        assertThat(verdict.finding().more()).startsWith("1 task is running; the grid has 2 slots for this job.");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.OK);
     }
 
     @Test
     void noRunningTask_isNotBlamedOnOccupiedSlots() throws Exception {
         WaitDiagnosis verdict = why(worker("full", "all"));
-        assertThat(verdict.says()).contains("3 tasks").doesNotContain("free slot");
-        assertThat(verdict.more()).contains("2 slots", "gridspace jobs");
+        assertThat(verdict.finding().title()).contains("3 tasks").doesNotContain("free slot");
+        assertThat(verdict.finding().more()).contains("2 slots", "gridspace jobs");
     }
 }

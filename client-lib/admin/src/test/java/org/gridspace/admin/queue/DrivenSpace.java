@@ -2,6 +2,9 @@ package org.gridspace.admin.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeMap;
@@ -10,6 +13,7 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.admin.NothingNoted;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.session.ClientNameCache;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
@@ -19,8 +23,10 @@ import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.CommandOutcome;
+import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
+import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.AttemptedEntry;
@@ -38,12 +44,13 @@ final class DrivenSpace extends NothingNoted {
 
     private static final RetryPolicy RETRY = new RetryPolicy(9, 3_600_000, 3_600_000);
 
-    private final SpaceEngine engine = new SpaceEngine(1);
+    private SpaceEngine engine = new SpaceEngine(1);
     private final QueueMonitor monitor = new QueueMonitor(new ClientNameCache());
     private final TreeMap<Long, Long> writtenSince = new TreeMap<>();
     private final long session;
     private long now = 1_000_000;
     private long sequence;
+    private long startedMillis = now;
 
     DrivenSpace() {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.NEWEST));
@@ -60,18 +67,28 @@ final class DrivenSpace extends NothingNoted {
 
     @Override
     public long sinceMillis() {
-        return 1_000_000;
+        return startedMillis;
     }
 
     @Override
     public long entryWritten(long entry) {
-        return writtenSince.floorEntry(entry).getValue();
+        long written = writtenSince.floorEntry(entry).getValue();
+        return written < startedMillis ? 0 : written;
     }
 
     /** Lets time pass without a command. */
     void pass(long millis) {
         now += millis;
         writtenSince.put(engine.idCounters().entry() + 1, now);
+    }
+
+    /** Starts the host again from a snapshot. */
+    void restart() throws IOException {
+        var image = new ByteArrayOutputStream();
+        engine.image().writeTo(image);
+        engine = SpaceEngine.restore(
+                new ByteArrayInputStream(image.toByteArray()), 1, EngineLimits.DEFAULT, Polling.DEFAULT);
+        startedMillis = now;
     }
 
     long examinedEntries() {
@@ -173,6 +190,6 @@ final class DrivenSpace extends NothingNoted {
         while (all.next() != 0) {
             all = page(all.next()).after(all);
         }
-        return monitor.update("shop", all);
+        return monitor.update(new CommandHints("shop", ""), all);
     }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.admin.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.admin.NothingNoted;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
@@ -127,7 +129,7 @@ class OperationCounterTest {
         Replica host = replicas.get(leader);
         var figures = (Answer.Figures)
                 host.engine.inspect(new Question.Figures(), host).advance(1);
-        counter.update(figures, host.place);
+        counter.update(figures, host.place, TimeUnit.MILLISECONDS.toNanos(now));
     }
 
     /** Restarts a replica. It restores its state from a snapshot and counts from that point. */
@@ -148,7 +150,6 @@ class OperationCounterTest {
         }
         look();
         assertThat(counter.total()).isEqualTo(new OperationCounter.Count(1_000, 0, 0));
-        assertThat(counter.of(1).written()).isEqualTo(1_000);
     }
 
     @Test
@@ -179,7 +180,6 @@ class OperationCounterTest {
         leader = 1;
         look();
         assertThat(counter.total().taken()).isEqualTo(1);
-        assertThat(counter.of(2).taken()).isEqualTo(1);
     }
 
     @Test
@@ -251,5 +251,42 @@ class OperationCounterTest {
         write(1);
         look();
         assertThat(counter.total().written()).isEqualTo(1);
+    }
+
+    @Test
+    void history_ofManyPolls_hasEachOperationOnceInFewSteps() {
+        begin();
+        look();
+        long start = now;
+        for (int second = 1; second < 40; second++) {
+            write(1);
+            now = start + 1_000L * second;
+            look();
+            double sum = 0;
+            long before = start;
+            for (OperationCounter.Rates step : counter.history()) {
+                sum += step.written() * (step.at() - before) / 1e3;
+                before = step.at();
+            }
+            assertThat(sum).isCloseTo(second, offset(0.01));
+        }
+        assertThat(counter.history()).hasSize(4);
+    }
+
+    @Test
+    void rates_ofAPollRightAfterAnother_stayAtTheirMoment() {
+        begin();
+        look();
+        write(1);
+        now += 999;
+        look();
+        OperationCounter.Rates rates = counter.rates();
+        write(1);
+        look();
+
+        assertThat(counter.rates())
+                .isEqualTo(rates)
+                .extracting(OperationCounter.Rates::written)
+                .isEqualTo(1.0);
     }
 }

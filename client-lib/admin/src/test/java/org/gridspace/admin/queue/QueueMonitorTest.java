@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.session.ClientNameCache;
 import org.gridspace.insight.AccountFigures;
@@ -43,7 +44,7 @@ class QueueMonitorTest {
     private QueueSummary poll(long second, long written, long ready) {
         long now = START + second * 1_000;
         QueueMonitor.Result result = monitor.update(
-                "shop",
+                new CommandHints("shop", ""),
                 new Answer.Accounts(
                         now, term, term, List.of(account(now, written, ready)), 0, Answer.Shortage.NONE, "", 0));
         findings = result.problems();
@@ -168,7 +169,11 @@ class QueueMonitorTest {
 
         run(90, 0, 2, second -> 20);
 
-        assertThat(findings).singleElement().asString().contains("limit of 120/m is too low");
+        assertThat(findings)
+                .singleElement()
+                .asString()
+                .contains("limit of 120/m is too low")
+                .containsOnlyOnce(" 120/m");
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.gridspace.admin.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.insight.Answer;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,9 @@ class SpaceAccountTest {
     }
 
     private static Finding of(Answer.Shortage shortage, long largestBytes) {
-        return SpaceAccount.of("shop", new Answer.Accounts(1, 0, 0, List.of(), 0, shortage, "acme.Order", largestBytes))
+        return SpaceAccount.of(
+                        new CommandHints("shop", ""),
+                        new Answer.Accounts(1, 0, 0, List.of(), 0, shortage, "acme.Order", largestBytes))
                 .problems()
                 .get(0);
     }

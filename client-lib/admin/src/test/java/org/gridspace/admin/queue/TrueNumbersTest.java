@@ -248,7 +248,7 @@ class TrueNumbersTest {
                 .map(QueueSummary::className)
                 .toList();
         assertThat(shown.classesWithProblems()).containsAll(withDead);
-        assertThat(shown.queues().subList(0, shown.problems().size()))
+        assertThat(shown.queues().subList(0, shown.classesWithProblems().size()))
                 .noneMatch(queue -> queue.cause().isEmpty());
         for (Finding problem : shown.problems()) {
             Map<String, Long> states = classes.get(problem.className()).states();

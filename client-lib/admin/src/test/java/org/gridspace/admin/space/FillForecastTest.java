@@ -20,7 +20,7 @@ class FillForecastTest {
     private boolean isFull;
 
     private static SpaceOverview.ClassFigures sized(String name, long bytes) {
-        return new SpaceOverview.ClassFigures(1, name, "acme." + name, 1, 0, 0, 0, bytes, 0, 0, "", false);
+        return new SpaceOverview.ClassFigures(1, name, "acme." + name, 1, 0, 0, 0, bytes, "", false);
     }
 
     /** Polls a space with 100 MB of heap or 1,000 MB of disk for pages, and returns the last forecast. */

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.gridspace.admin.ServedSpace;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.queue.QueueAccount;
 import org.gridspace.admin.queue.QueueSummary;
 import org.gridspace.admin.queue.SpaceAccount;
@@ -32,6 +32,7 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -62,7 +63,7 @@ class QueueAccountTest {
                 new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         remote = new RemoteSpace(server.address());
         space = remote.typed();
-        sight = new SpacePoller("shop", new ServedSpace(server));
+        sight = new SpacePoller("shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of));
         for (int id = 1; id <= 10; id++) {
             space.write(new Order(id), TypedSpace.FOREVER);
         }
@@ -105,7 +106,7 @@ class QueueAccountTest {
     private SpaceAccount after(Duration time) throws Exception {
         Answer.Accounts now = sight.space().queries().accounts().get();
         SpaceAccount account = SpaceAccount.of(
-                "shop",
+                new CommandHints("shop", ""),
                 new Answer.Accounts(now.nowMillis() + time.toMillis(), 0, 0, now.classes(), 0, now.shortage(), "", 0));
         for (AccountFigures each : now.classes()) {
             AccountFigures.Sizes sizes = each.sizes();
@@ -188,6 +189,7 @@ class QueueAccountTest {
             assertThat(sight.refresh().queues().get(0))
                     .extracting(QueueSummary::ready, QueueSummary::behind)
                     .containsExactly(7L, 6L);
+            assertThat(sight.seen().classes().getFirst().held()).isOne();
         }
     }
 
@@ -476,16 +478,21 @@ class QueueAccountTest {
 
         assertThat(after(Duration.ofSeconds(50)).problems()).isEmpty();
         assertProblem("paused", "Order is paused", "10 entries", "queues resume shop '" + Order.class.getName() + "'");
+        assertThat(after(LONG).problems().toString()).containsOnlyOnce("is paused");
     }
 
     @Test
-    void largestState_ofSeveralWithAProblem_isTheCause() throws Exception {
+    void states_ofSeveralWithAProblem_eachHaveTheirRemedyAndTheLargestIsFirst() throws Exception {
         writePages(9, i -> new Page("ada", "NEW"));
         finishOneAndLeave(NEW);
         space.write(new Page("bob", "DONE"), TypedSpace.FOREVER);
         claim(PAGES.where("state").is("DONE")).reject("no street");
 
-        assertProblem("unwanted", "8 Page entries", "Also: Page #", "is dead");
+        assertThat(after(LONG).problems())
+                .satisfiesExactly(
+                        first -> assertThat(first.toString())
+                                .contains("unwanted", "8 Page entries", "Start their consumer"),
+                        second -> assertThat(second.toString()).contains("is dead", "--revive"));
     }
 
     private void failAll(int entries) throws InterruptedException {
@@ -494,23 +501,33 @@ class QueueAccountTest {
         }
     }
 
+    private void retryOneWithSuccess() throws InterruptedException {
+        claim(ORDERS).retryIn(Duration.ZERO, "no answer");
+        claim(ORDERS).commit(List.of());
+    }
+
+    @Test
+    void failures_afterWhichOnlyOtherEntriesSucceed_haveNotEnded() throws Exception {
+        failAll(8);
+        claim(ORDERS).commit(List.of());
+        assertProblem("failing", "8 of the last 9");
+        for (int id = 11; id < 40; id++) {
+            space.write(new Order(id), TypedSpace.FOREVER);
+            claim(ORDERS).commit(List.of());
+        }
+        claim(ORDERS).commit(List.of());
+        assertProblem("poison", "8 Order entries", "no answer");
+    }
+
     @Test
     void entries_ofAnOutageThatIsOver_onlyWaitForTheirRetry() throws Exception {
         failAll(8);
         assertProblem("failing", "no answer");
         assertThat(after(LONG).problems().toString()).containsOnlyOnce("no answer");
-
-        claim(ORDERS).commit(List.of());
+        retryOneWithSuccess();
 
         assertThat(after(Duration.ofSeconds(50)).problems()).isEmpty();
         assertProblem("backoff", "8 Order entries still wait for a retry", "no answer", "queues retry");
-    }
-
-    @Test
-    void entries_ofAnOutageThatIsOver_areNoProblemFromAMinuteBeforeTheirRetry() throws Exception {
-        failAll(8);
-        claim(ORDERS).commit(List.of());
-
         assertProblem("backoff", "wait up to 5");
         assertThat(after(Duration.ofSeconds(3_550)).problems()).isEmpty();
     }

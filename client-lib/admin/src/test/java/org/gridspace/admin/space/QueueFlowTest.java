@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.gridspace.access.Right;
-import org.gridspace.admin.ServedSpace;
 import org.gridspace.admin.entry.SpaceEditor;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.queue.ClaimLimit;
@@ -31,6 +30,7 @@ import org.gridspace.client.Write;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
 import org.gridspace.server.net.ConnectionLimits;
@@ -68,7 +68,7 @@ class QueueFlowTest {
                 new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         remote = new RemoteSpace(server.address());
         space = remote.typed();
-        sight = new SpacePoller("shop", new ServedSpace(server));
+        sight = new SpacePoller("shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of));
         sight.refresh();
     }
 
@@ -219,6 +219,7 @@ class QueueFlowTest {
         assertThat(sight.diagnose(
                                 new Filter(Order.class.getName(), List.of()), true, ConsolePermissions.AS_THIS_PROCESS)
                         .get()
+                        .finding()
                         .level())
                 .isEqualTo("ok");
     }

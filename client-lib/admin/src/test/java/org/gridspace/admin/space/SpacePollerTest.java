@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
-import org.gridspace.admin.ServedSpace;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.admin.wait.BlockedRequestMonitor;
 import org.gridspace.admin.wait.BlockedRequestSummary;
@@ -52,7 +51,8 @@ class SpacePollerTest {
         int beyond = 5;
         try (SpaceServer server = shop();
                 SpaceClient client = SpaceClient.connect(server.address());
-                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+                var sight = new SpacePoller(
+                        "shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of))) {
             assertThat(sight.refresh().figures().doubtful()).isZero();
             for (int i = 0; i < BlockedRequestMonitor.MAX_FETCHED + beyond; i++) {
                 client.take(new Bell(), Long.MAX_VALUE);
@@ -70,7 +70,8 @@ class SpacePollerTest {
     void waits_thatAreNewOrInternal_areNoDoubtAndInternalOnesComeLast() throws Exception {
         try (SpaceServer server = shop();
                 SpaceClient client = SpaceClient.connect(server.address());
-                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+                var sight = new SpacePoller(
+                        "shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of))) {
             client.take(new ControlEntry(), Long.MAX_VALUE);
             client.take(new Bell(), Long.MAX_VALUE);
             client.take(new Bell(), 0).future().get();
@@ -88,8 +89,10 @@ class SpacePollerTest {
     @Test
     void space_thatHasNeverAnswered_isLoadingButOneThatStopsIsNot() throws Exception {
         SpaceServer server = shop();
-        try (var early = new SpacePoller("shop", new ServedSpace(server));
-                var late = new SpacePoller("shop", new ServedSpace(server))) {
+        try (var early = new SpacePoller(
+                        "shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of));
+                var late = new SpacePoller(
+                        "shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of))) {
             assertThat(early.refresh().loading()).isFalse();
             server.close();
 
@@ -190,7 +193,8 @@ class SpacePollerTest {
     void consumerThatStepsAside_isAnAlertUntilItIsClosed() throws Exception {
         Query<Order> orders = Query.of(Order.class);
         try (SpaceServer server = shop();
-                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+                var sight = new SpacePoller(
+                        "shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of))) {
             SpaceAddress address = server.address();
             TypedSpace space = new RemoteSpace(address).typed();
             // Another address gives a session of its own, as another program has.
@@ -219,7 +223,8 @@ class SpacePollerTest {
     @Test
     void listenerThatFails_isAnAlert() throws Exception {
         try (SpaceServer server = shop();
-                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+                var sight = new SpacePoller(
+                        "shop", new SingleSpaceDirectory(server.address(), Identity.ANONYMOUS, List::of))) {
             var space = new RemoteSpace(server.address());
             space.notify(
                     new Bell(),

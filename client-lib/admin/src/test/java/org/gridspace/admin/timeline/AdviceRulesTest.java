@@ -140,12 +140,7 @@ class AdviceRulesTest {
     Stream<DynamicTest> apply_jobOfAConsumer_givesAdviceAboutEntries() {
         return Stream.of(
                 none("short handlers", consumer(job().evenly(5_000, 0.1))),
-                only(Advice.STRAGGLERS, consumer(usual().on("oak").run(1, 9_000)), "task 40", "wall-time"),
-                only(
-                        Advice.FAILED_ATTEMPTS,
-                        consumer(usual().on("oak").as(THREW).run(1, 100)),
-                        "1 of 41",
-                        "gridspace dead"));
+                only(Advice.STRAGGLERS, consumer(usual().on("oak").run(1, 9_000)), "task 40", "wall-time"));
     }
 
     @TestFactory

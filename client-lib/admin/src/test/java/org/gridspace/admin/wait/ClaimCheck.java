@@ -54,7 +54,9 @@ final class ClaimCheck {
             }
         }
         String words = DiagnosisClaim.text(cause.claims());
-        require(verdict.says().equals(words), "other words than claims: " + verdict.says());
+        require(
+                verdict.finding().title().equals(words),
+                "other words than claims: " + verdict.finding().title());
         if (cause.level().equals(Finding.BAD)) {
             require(matches(all()).noneMatch(this::mayHave), "it could be served");
         }

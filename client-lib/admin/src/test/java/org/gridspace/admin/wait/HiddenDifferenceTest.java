@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
@@ -51,9 +52,15 @@ class HiddenDifferenceTest {
 
     private String why(Filter.Comparison comparison, Object value) {
         return new WaitExplainer(
-                        explain(comparison, CODEC.encode(value)), "Order", space.types, client -> "", space.now)
+                        explain(comparison, CODEC.encode(value)),
+                        "Order",
+                        space.types,
+                        client -> "",
+                        space.now,
+                        new CommandHints("shop", ""))
                 .verdict()
-                .says();
+                .finding()
+                .title();
     }
 
     private void raiseLevel() {

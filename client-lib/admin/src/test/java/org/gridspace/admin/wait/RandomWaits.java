@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
@@ -223,7 +224,8 @@ final class RandomWaits {
             boolean isSo = question instanceof Question.Explain explain && !space.waits(explain.request());
             return new Told("", null, isSo ? List.of() : List.of("it still waits"));
         }
-        var explainer = new WaitExplainer(found, className, space.types, client -> "billing", space.now);
+        var explainer = new WaitExplainer(
+                found, className, space.types, client -> "billing", space.now, new CommandHints("shop", ""));
         int type = found.asked().wanted().get(0).type();
         String meant = className.isEmpty() ? space.types.get(type).className() : className;
         WaitDiagnosis verdict = explainer.verdict();

@@ -42,13 +42,14 @@ final class TrueWords {
     }
 
     private void note(RandomWaits.Told next, String where) {
-        boolean isWait =
-                next.verdict() != null && !next.verdict().says().startsWith("The request would be served immediately");
+        boolean isWait = next.verdict() != null
+                && !next.verdict().finding().title().startsWith("The request would be served immediately");
         told += isWait ? 1 : 0;
         next.faults().forEach(fault -> faults.add(where + next.question() + ": " + fault));
         String kind = next.verdict() == null
                 ? "served meanwhile"
-                : next.verdict().level() + " " + next.verdict().says().replaceAll("“[^”]*”|[\\d,]+", "_");
+                : next.verdict().finding().level() + " "
+                        + next.verdict().finding().title().replaceAll("“[^”]*”|[\\d,]+", "_");
         kinds.merge(kind, 1, Integer::sum);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
@@ -94,7 +95,8 @@ class WaitExplainerTest {
                     0);
             var found = new Answer.Explanation(
                     wait, there, there, fitting, fitting.size(), List.of(finding), List.of(), 1, classes, 0, proof);
-            return new WaitExplainer(found, className, TYPES, client -> "packer", NOW).verdict();
+            return new WaitExplainer(found, className, TYPES, client -> "packer", NOW, new CommandHints("shop", ""))
+                    .verdict();
         }
     }
 
@@ -103,8 +105,8 @@ class WaitExplainerTest {
         WaitDiagnosis verdict = take(ORDER, cell("string", "shiped"))
                 .finding(100, 0, value(cell("string", "shipped"), 90_211, true))
                 .verdict("");
-        assertThat(verdict.level()).isEqualTo(Finding.BAD);
-        assertThat(verdict.says()).isEqualTo("No Order has the state “shiped”. 90,211 have “shipped”.");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.BAD);
+        assertThat(verdict.finding().title()).isEqualTo("No Order has the state “shiped”. 90,211 have “shipped”.");
     }
 
     @Test
@@ -114,7 +116,7 @@ class WaitExplainerTest {
                     .finding(100, 0, value(cell("string", "A-4711"), 1, resembles));
             sample.isWhole = false;
 
-            assertThat(sample.verdict("").level()).isEqualTo(Finding.UNCERTAIN);
+            assertThat(sample.verdict("").finding().level()).isEqualTo(Finding.UNCERTAIN);
         }
     }
 
@@ -128,9 +130,10 @@ class WaitExplainerTest {
     void heldEntry_namesTheHolder() {
         WaitDiagnosis verdict =
                 take(ORDER, cell("string", "paid")).heldBy(Row.Keeping.TAKEN, 4).verdict("");
-        assertThat(verdict.level()).isEqualTo(Finding.WARN);
-        assertThat(verdict.says()).isEqualTo("The only Order that matches is held by a transaction of packer.");
-        assertThat(verdict.more()).contains("#7", "46 s");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.WARN);
+        assertThat(verdict.finding().title())
+                .isEqualTo("The only Order that matches is held by a transaction of packer.");
+        assertThat(verdict.finding().more()).contains("#7", "46 s");
     }
 
     @Test
@@ -138,23 +141,25 @@ class WaitExplainerTest {
         WaitDiagnosis verdict = take(ORDER, cell("string", "2027"))
                 .finding(100, 100, value(cell("int", "2027"), 100, false))
                 .verdict("");
-        assertThat(verdict.level()).isEqualTo(Finding.BAD);
-        assertThat(verdict.says()).contains("“2027”, a string", "it is a number, such as 2027");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.BAD);
+        assertThat(verdict.finding().title()).contains("“2027”, a string", "it is a number, such as 2027");
     }
 
     @Test
     void classWithOtherFields_namesTheMissingOne() {
         WaitDiagnosis verdict =
                 take(ORDER, cell("string", "paid")).others(OTHER, 812).verdict("com.acme.Order");
-        assertThat(verdict.says()).startsWith("The class Order has different fields in the space: it has no “state”");
-        assertThat(verdict.more()).contains("812 entries");
+        assertThat(verdict.finding().title())
+                .startsWith("The class Order has different fields in the space: it has no “state”");
+        assertThat(verdict.finding().more()).contains("812 entries");
     }
 
     @Test
     void unknownClass_isSaid() {
         Explained nothing = take(0, cell("string", "x"));
         nothing.there = 0;
-        assertThat(nothing.verdict("com.acme.Zebra").says()).isEqualTo("The space does not know a class named Zebra.");
+        assertThat(nothing.verdict("com.acme.Zebra").finding().title())
+                .isEqualTo("The space does not know a class named Zebra.");
     }
 
     @Test
@@ -162,13 +167,13 @@ class WaitExplainerTest {
         WaitDiagnosis verdict = take(ORDER, cell("uuid", "00000000-0000-0001-0000-000000000002"))
                 .finding(100, 0, value(cell("uuid", "00000000-0000-0001-0000-000000000003"), 1, false))
                 .verdict("");
-        assertThat(verdict.level()).isEqualTo(Finding.OK);
+        assertThat(verdict.finding().level()).isEqualTo(Finding.OK);
     }
 
     @Test
     void textOfUsers_isCutAndNeverInterpreted() {
         String text = "<script>" + "x".repeat(200);
         WaitDiagnosis verdict = take(ORDER, cell("string", text)).verdict("");
-        assertThat(verdict.says()).contains("“<script>xxx").hasSizeLessThan(200);
+        assertThat(verdict.finding().title()).contains("“<script>xxx").hasSizeLessThan(200);
     }
 }

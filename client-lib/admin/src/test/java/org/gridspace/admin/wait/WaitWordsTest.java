@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.finding.Finding;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
@@ -52,7 +53,13 @@ class WaitWordsTest {
         while (answer == null) {
             answer = inquiry.advance(1_000);
         }
-        return new WaitExplainer((Answer.Explanation) answer, "", space.types, client -> "billing", space.now)
+        return new WaitExplainer(
+                        (Answer.Explanation) answer,
+                        "",
+                        space.types,
+                        client -> "billing",
+                        space.now,
+                        new CommandHints("shop", ""))
                 .verdict();
     }
 
@@ -61,8 +68,9 @@ class WaitWordsTest {
         write(order, "ADA", "paid");
         write(order, "BOB", "new");
         WaitDiagnosis verdict = take(order, 0, "ADA", "OPEN");
-        assertThat(verdict.level()).isEqualTo(Finding.OK);
-        assertThat(verdict.says()).isEqualTo("No Order matches. #1 comes closest: its state is “paid”, not “OPEN”.");
+        assertThat(verdict.finding().level()).isEqualTo(Finding.OK);
+        assertThat(verdict.finding().title())
+                .isEqualTo("No Order matches. #1 comes closest: its state is “paid”, not “OPEN”.");
         assertThat(verdict.checks().stream().map(WaitDiagnosis.Check::result))
                 .containsExactly("2", "1 of the 2", "none of the 2", "none", "none");
     }
@@ -72,10 +80,13 @@ class WaitWordsTest {
         for (int i = 0; i < 30_000; i++) {
             write(order, "customer " + i, i % 3 == 0 ? "shipped" : "paid");
         }
-        assertThat(take(order, 0, null, "shiped").says())
+        assertThat(take(order, 0, null, "shiped").finding().title())
                 .matches("No Order has the state “shiped”\\. Of the 20,000 checked, [67],\\d+ have “shipped”\\.");
-        assertThat(take(order, 0, "customer 1", "new").says())
+        assertThat(take(order, 0, "customer 1", "new").finding().title())
                 .startsWith("No Order matches. #2 comes closest of the 20,000 checked");
+        Finding unproven = take(order, 0, "customer 30000", null).finding();
+        assertThat(unproven.level()).isEqualTo(Finding.UNCERTAIN);
+        assertThat(unproven.title()).contains("typo is not ruled out", "20,000");
     }
 
     @Test
@@ -86,8 +97,8 @@ class WaitWordsTest {
             write(other, 5, "paid");
         }
         WaitDiagnosis verdict = take(order, 0, "BOB", null);
-        assertThat(verdict.says()).isEqualTo("No Order with “customer” as String has the customer “BOB”.");
-        assertThat(verdict.more())
+        assertThat(verdict.finding().title()).isEqualTo("No Order with “customer” as String has the customer “BOB”.");
+        assertThat(verdict.finding().more())
                 .startsWith(
                         "Values among the 3 checked include “ADA” (3). Another version of the class Order has 3 more entries; "
                                 + "it has “customer” as Integer.");
@@ -98,10 +109,10 @@ class WaitWordsTest {
         write(order, "ADA", "paid");
         long transaction = space.begin(KnownSpace.FOREVER / 2);
         space.match(MatchKind.TAKE, new EncodedTemplate(order, PackedFields.pack(values("ADA", null))), transaction, 0);
-        assertThat(take(order, transaction, "ADA", null).says())
+        assertThat(take(order, transaction, "ADA", null).finding().title())
                 .isEqualTo(
                         "The only Order that matches has already been taken by the same transaction that is waiting for another one.");
-        assertThat(take(order, 0, "ADA", null).says())
+        assertThat(take(order, 0, "ADA", null).finding().title())
                 .isEqualTo("The only Order that matches is held by a transaction of billing.");
     }
 
@@ -111,7 +122,7 @@ class WaitWordsTest {
         long wait = space.match(MatchKind.TAKE, template, 0, KnownSpace.FOREVER);
         space.detach();
         write(order, "ADA", "paid");
-        assertThat(explain(wait).says())
+        assertThat(explain(wait).finding().title())
                 .isEqualTo("#1 matches, but billing has disconnected and has not repeated its request.");
     }
 }

@@ -63,6 +63,11 @@ public final class TypeLookupCache<K, V> {
         return value == null ? beingPublished.get(key) : value;
     }
 
+    /** Returns the values that the space has sent so far. */
+    public List<V> known() {
+        return List.copyOf(known.values());
+    }
+
     /**
      * Passes the value for a key to the first callback, immediately if it is cached and otherwise when the space sends
      * it. If the lookup fails, passes the exception to the second callback.

@@ -291,7 +291,7 @@ public final class SessionConnection {
         } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Retired) {
             refuse(
                     sequence,
-                    Refusal.BAD_REQUEST,
+                    Refusal.DENIED, // the earlier console shows any other refusal as an outage
                     "this process uses an earlier release of Gridspace than the space, and cannot read its queues;"
                             + " start it with the current jars");
         } else if (request instanceof Request.Ask ask
@@ -522,6 +522,12 @@ public final class SessionConnection {
     private void close() {
         state = State.LEAVING;
         service.forget(session, this);
+    }
+
+    /** Returns the time to record for the end of this connection. A client that has let its lease expire was gone before. */
+    long lostMillis() {
+        long now = service.nowMillis();
+        return now - renewedAtMillis > leaseMillis ? renewedAtMillis : now;
     }
 
     /**

@@ -384,7 +384,7 @@ public final class SpaceService {
     /** Detaches the session of a closed connection, unless another connection has attached to it. */
     void detach(long session, long attachment, SessionConnection connection) {
         if (attached.remove(session, connection)) {
-            inspections.clients().lost(session, nowMillis());
+            inspections.clients().lost(session, connection.lostMillis());
             submit(new IdempotentCommand.DetachSession(session, attachment), (outcome, now) -> {});
         }
     }
@@ -392,7 +392,7 @@ public final class SpaceService {
     /** Removes the connection of a closed session, which needs no detach command. */
     void forget(long session, SessionConnection attachment) {
         attached.remove(session, attachment);
-        inspections.clients().lost(session, nowMillis());
+        inspections.clients().lost(session, attachment.lostMillis());
     }
 
     /** Starts a term as the leader. An old space first rises to a level that is served, whichever hosts are missing. */

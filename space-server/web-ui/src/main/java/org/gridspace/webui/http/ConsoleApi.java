@@ -105,7 +105,6 @@ final class ConsoleApi {
         add(POST, "spaces/{space}/schedules/run", TAKE_AND_WRITE, spaces::runSchedule);
         add(GET, "spaces/{space}/dead/{type}", READ, spaces::dead);
         add(POST, "spaces/{space}/dead/revive", TAKE_AND_WRITE, spaces::reviveDead);
-        add(POST, "spaces/{space}/dead/retry", TAKE_AND_WRITE, spaces::reviveDead);
         add(POST, "spaces/{space}/dead/remove", TAKE, spaces::removeDead);
         add(POST, "spaces/{space}/pause", TAKE, r -> spaces.throttle(r, Throttle.Kind.PAUSE));
         add(POST, "spaces/{space}/resume", TAKE, r -> spaces.throttle(r, Throttle.Kind.RESUME));

@@ -53,8 +53,10 @@ final class SpaceApi {
         SpaceOverview last = poller.overview();
         if (last != null && last.awayMillis() > 0) {
             throw last.alerts().stream()
-                    .filter(Finding::deniesAccess)
-                    .map(denial -> new HttpStatusException(HttpResponseStatus.FORBIDDEN, denial.evidence()))
+                    .filter(Finding::refusesInspection)
+                    .map(refusal -> new HttpStatusException(
+                            refusal.deniesAccess() ? HttpResponseStatus.FORBIDDEN : HttpResponseStatus.CONFLICT,
+                            refusal.evidence()))
                     .findFirst()
                     .orElseGet(HttpStatusException::spaceUnavailable);
         }

@@ -48,7 +48,7 @@ public final class HostMetrics {
         scrape.set(Metric.SPACE_LEADER, figures.isPresent() ? 1 : 0, replica.name());
         if (figures.isPresent()) {
             OperationCounter counter = counters.computeIfAbsent(replica.name(), name -> new OperationCounter());
-            SpaceMetrics.report(scrape, replica.name(), counter.update(figures.get(), ""));
+            SpaceMetrics.report(scrape, replica.name(), counter.update(figures.get(), "", System.nanoTime()));
         }
     }
 }

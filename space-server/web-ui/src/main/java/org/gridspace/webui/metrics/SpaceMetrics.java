@@ -38,11 +38,8 @@ final class SpaceMetrics {
     /** Reports the problems of all classes, and the figures of the first. Unknown figures are left out. */
     static void reportQueues(Scrape scrape, String space, SpaceOverview overview) {
         List<QueueSummary> queues = overview.queues();
-        queues.stream()
-                .filter(queue -> !queue.cause().isEmpty())
-                .forEach(queue -> scrape.set(Metric.CLASS_PROBLEM, 1, space, queue.className(), queue.cause()));
         overview.alerts().stream()
-                .filter(alert -> alert.cause().equals(QueueCause.FULL.word()))
+                .filter(alert -> QueueCause.of(alert).isPresent())
                 .forEach(alert -> scrape.set(Metric.CLASS_PROBLEM, 1, space, alert.className(), alert.cause()));
         scrape.set(Metric.SPACE_OMITTED_CLASSES, Math.max(0, queues.size() - MAX_CLASSES), space);
         for (QueueSummary queue : queues.subList(0, Math.min(queues.size(), MAX_CLASSES))) {

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.admin.entry.EntryBrowser;
+import org.gridspace.admin.finding.CommandHints;
 import org.gridspace.admin.queue.QueueSummary;
 import org.gridspace.admin.session.ConsolePermissions;
 import org.gridspace.admin.space.SpacePoller;
@@ -67,7 +68,7 @@ public final class WhyCommand extends EntriesCommand {
             if (!output.json() && !read) {
                 poller.seen().queues().stream()
                         .filter(queue -> className == null || queue.className().equals(className))
-                        .forEach(this::printObstacles);
+                        .forEach(queue -> printObstacles(queue, poller.commands()));
             }
         }
         return ExitCode.DONE.number();
@@ -108,9 +109,9 @@ public final class WhyCommand extends EntriesCommand {
             Json.print(out, verdict);
             return;
         }
-        printCleaned(out, verdict.says());
-        if (!verdict.more().isEmpty()) {
-            printCleaned(out, verdict.more());
+        printCleaned(out, verdict.finding().title());
+        if (!verdict.finding().more().isEmpty()) {
+            printCleaned(out, verdict.finding().more());
         }
         if (!verdict.nearest().isEmpty()) {
             out.println();
@@ -130,7 +131,7 @@ public final class WhyCommand extends EntriesCommand {
     }
 
     /** Prints what holds up consumers but no take. A request under a limit is often too new to be analyzed. */
-    private void printObstacles(QueueSummary queue) {
+    private void printObstacles(QueueSummary queue, CommandHints commands) {
         String start = "Consumers of " + queue.name();
         if (!queue.pausedClass().isEmpty()) {
             printCleaned(out(), start + " get no entry, because the class is paused.");
@@ -143,7 +144,8 @@ public final class WhyCommand extends EntriesCommand {
                     out(),
                     start + " skip " + (queue.account().error() == 0 ? "" : "at least ")
                             + QuantityFormat.count(queue.blockedGroups(), "group", "groups")
-                            + " whose entries wait behind a dead one; `gridspace dead` lists the dead entries.");
+                            + " whose entries wait behind a dead one; "
+                            + commands.forClass("dead", queue.className(), "") + " lists the dead entries.");
         }
         out().flush();
     }

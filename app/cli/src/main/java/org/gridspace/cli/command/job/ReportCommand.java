@@ -60,7 +60,8 @@ public final class ReportCommand extends OneJobCommand {
             }
             RemoteSpace at = search.spaceOf(chosen);
             var timelines = new JobTimelines();
-            JobSummary advised = chosen.withAdvice(new TimelineAdvisor(timelines).advise(chosen, at));
+            JobSummary advised =
+                    chosen.withAdvice(new TimelineAdvisor(timelines).advise(chosen, at, search.commandsFor(chosen)));
             JobFacts facts = TimelineAdvisor.facts(advised);
             Path target = file == null ? Path.of(facts.fileName() + (isTrace ? ".trace.json" : ".html")) : file;
             Files.write(

@@ -57,7 +57,7 @@ public final class QueuesCommand extends LookupCommand {
             }
             boolean allAnswer = spaces.stream()
                     .allMatch(each ->
-                            each.awayMillis() == 0 || each.alerts().stream().anyMatch(Finding::deniesAccess));
+                            each.awayMillis() == 0 || each.alerts().stream().anyMatch(Finding::refusesInspection));
             return (allAnswer ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
         }
     }

@@ -53,7 +53,13 @@ final class SpaceSample {
             if (denial != null && sights.size() == 1) {
                 throw denial;
             }
-            return sights.stream().map(SpacePoller::seen).toList();
+            List<SpaceOverview> seen = sights.stream().map(SpacePoller::seen).toList();
+            for (Finding alert : seen.getFirst().alerts()) {
+                if (alert.refusesInspection() && seen.size() == 1) {
+                    throw new CommandFailedException(ExitCode.FAILED, alert.title() + " " + alert.more());
+                }
+            }
+            return seen;
         } finally {
             sights.forEach(SpacePoller::close);
         }

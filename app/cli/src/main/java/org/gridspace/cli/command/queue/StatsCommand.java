@@ -52,13 +52,14 @@ public final class StatsCommand extends LookupCommand {
         if (queues.isEmpty()) {
             return;
         }
-        var table = new Table("QUEUE", "READY", "HELD", "OLDEST", "OUT/S", "EMPTY IN", "CONSUMERS");
+        var table = new Table("QUEUE", "READY", "HELD", "OLDEST", "IN/S", "OUT/S", "EMPTY IN", "CONSUMERS");
         for (QueueSummary queue : queues) {
             table.add(
                     queue.className(),
                     Long.toString(queue.allReady()),
                     Long.toString(queue.held()),
                     SpaceSample.oldest(queue),
+                    queue.in() < 0 ? "-" : Long.toString(Math.round(queue.in())),
                     queue.out() < 0 ? "-" : Long.toString(Math.round(queue.out())),
                     SpaceSample.left(queue),
                     SpaceSample.consumers(queue));
@@ -78,14 +79,13 @@ public final class StatsCommand extends LookupCommand {
         }
         SpaceSample.printFindings(SpaceSample.findingsOf(overview).toList(), out);
         out.println();
-        var table = new Table("CLASS", "ENTRIES", "SIZE", "WRITTEN/S", "TAKEN/S", "DELAYED", "DEAD");
+        var table = new Table("CLASS", "ENTRIES", "SIZE", "HELD", "DELAYED", "DEAD");
         overview.classes()
                 .forEach(each -> table.add(
                         each.className(),
                         Long.toString(each.entries()),
                         QuantityFormat.bytes(each.bytes()),
-                        Long.toString(Math.round(each.written())),
-                        Long.toString(Math.round(each.taken())),
+                        Long.toString(each.held()),
                         Long.toString(each.delayed()),
                         Long.toString(each.dead())));
         table.print(out);

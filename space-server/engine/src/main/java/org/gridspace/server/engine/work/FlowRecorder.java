@@ -65,7 +65,8 @@ final class FlowRecorder {
                 }
             }
             case TAKEN, COMMITTED -> {
-                flow.finish(client, under != null && under.claim() != null && isFirstAttempt(id), nowMillis);
+                boolean isClaimed = under != null && under.claim() != null;
+                flow.finish(client, id, isClaimed ? store.attempts().get(id).failedAttempts() : -1, nowMillis);
                 if (under != null && kind == Story.Kind.COMMITTED) {
                     addTaken(under, type);
                 }

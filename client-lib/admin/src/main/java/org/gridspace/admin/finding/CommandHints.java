@@ -1,0 +1,32 @@
+package org.gridspace.admin.finding;
+
+import org.gridspace.common.Texts;
+
+/**
+ * Writes the commands that findings suggest, in quotation marks, so that they run as printed. Immutable.
+ *
+ * @param space the name of the space that the findings are about
+ * @param options the options with which a command finds the same grid, such as {@code --tracker host:4160}; may be empty
+ */
+public record CommandHints(String space, String options) {
+    /** Returns a command that needs no argument. */
+    public String forGrid(String command) {
+        return "“gridspace " + (command + " " + options).strip() + "”";
+    }
+
+    /** Returns a command whose argument is the space. */
+    public String forSpace(String command) {
+        return forGrid(command + " " + Texts.shellWord(space));
+    }
+
+    /** @param rest further words, which need no quoting; may be empty */
+    public String forClass(String command, String className, String rest) {
+        return forGrid(
+                (command + " " + Texts.shellWord(space) + " " + Texts.shellWord(className) + " " + rest).strip());
+    }
+
+    /** Returns whether a program has started the grid for itself, so that no other worker can join it. */
+    public boolean isLocal() {
+        return options.startsWith("--local ");
+    }
+}
