@@ -10,13 +10,11 @@ java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 stage=$(mktemp -d)
 trap 'rm -rf "$stage"' EXIT
 
-# The launcher passes these options on Java 24 and later, and the archive must be created with the same module settings.
+# The launcher passes these options, and the archive must be created with the same module settings.
 set -- --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED
-"$java" -XX:-UsePerfData --illegal-native-access=warn -version 2> /dev/null || set --
 
 rm -rf "$out/classes.jsa" "$out/classes.key" "$out/class-archives"
-# The training run creates its own grid, so it must not use the credentials or settings of this machine. The archive is dynamic
-# because a static archive would include River's Java 5 classes, and Java 17 crashes when it links them from an archive.
+# The training run creates its own grid, so it must not use the credentials or settings of this machine.
 if XDG_CACHE_HOME=$stage/cache "$java" -XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m -Xlog:disable "$@" \
   "-XX:ErrorFile=$stage/crash" "-XX:ArchiveClassesAtExit=$stage/classes.jsa" \
   "-Dgridspace.home=$stage" "-Dgridspace.keys=$stage/keys" "-Dgridspace.sandbox.image=$dist/runtime-image" \
