@@ -46,7 +46,7 @@ enum Language {
     },
     KOTLIN(
             "Kotlin",
-            "org.jetbrains.kotlin:kotlin-stdlib:2.1.0",
+            "org.jetbrains.kotlin:kotlin-stdlib:2.4.21",
             "InKotlin.kt",
             "objects, companion objects, top-level variables and `by lazy`") {
         @Override
@@ -57,7 +57,7 @@ enum Language {
                     "-no-stdlib",
                     "-no-reflect",
                     "-jvm-target",
-                    "17",
+                    "25",
                     "-cp",
                     compileClassPath(),
                     "-d",

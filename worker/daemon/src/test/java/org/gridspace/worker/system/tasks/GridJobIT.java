@@ -96,7 +96,8 @@ class GridJobIT {
     @Test
     void submit_lambdas_runElsewhereAndComeBack() throws Exception {
         List<String> texts = new ArrayList<>(List.of("a", "bc"));
-        try (GridExecutor pool = grid.executor("lambdas")) {
+        try (GridExecutor pool = grid.executor(
+                "lambdas", JobOptions.builder().allowLocalChanges().build())) {
             assertThat(get(Tasks.submitCapturing(pool, 20))).isEqualTo(42);
             assertThat(get(Tasks.submitBlock(pool, texts))).isEqualTo(Map.of("a", 1, "bc", 2));
             assertThat(texts).hasSize(2);
