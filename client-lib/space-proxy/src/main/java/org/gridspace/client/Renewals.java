@@ -8,6 +8,7 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.PackedTemplate;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.insight.FieldPreview;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 import org.gridspace.wire.LeaseKind;
@@ -18,6 +19,8 @@ import org.gridspace.wire.LeaseKind;
  */
 @Internal
 public final class Renewals {
+    private static final System.Logger LOG = System.getLogger(Renewals.class.getName());
+
     private static final long MATCH_SET_LEASE_MILLIS = 60_000;
 
     private Renewals() {}
@@ -55,16 +58,21 @@ public final class Renewals {
             SpaceClient client, Class<E> type, String field, Object value, long leaseMillis, Predicate<E> isNeeded) {
         var test = new Filter.Test(
                 field, Filter.Comparison.IS, SpaceClients.codec().encode(value));
-        client.queries().rows(new Filter(type.getName(), List.of(test))).thenAccept(rows -> {
+        client.queries().rows(new Filter(type.getName(), List.of(test))).whenComplete((rows, failure) -> {
+            if (failure != null) {
+                LOG.log(Level.DEBUG, "Cannot list the entries to renew; they last until the next attempt", failure);
+                return;
+            }
             for (Row row : rows) {
                 try {
-                    if (isNeeded.test(client.<E>unpack(withoutLargeValues(type, row)))) {
+                    if (row.cells().stream().anyMatch(FieldPreview::isHidden)
+                            || isNeeded.test(client.<E>unpack(withoutLargeValues(type, row)))) {
                         renew(client, row.entry(), leaseMillis);
                     } else {
                         client.queries().leaseOf(row.entry()).cancelAsync();
                     }
                 } catch (Exception e) {
-                    System.getLogger(Renewals.class.getName()).log(Level.DEBUG, "Not renewing an unreadable entry", e);
+                    LOG.log(Level.DEBUG, "Not renewing an unreadable entry", e);
                 }
             }
         });

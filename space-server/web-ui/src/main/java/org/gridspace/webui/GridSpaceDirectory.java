@@ -52,12 +52,12 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         discovery.followChanges();
     }
 
-    /** Uses a discovery that has already found a tracker, and waits at most {@code limit} for a space. */
-    public GridSpaceDirectory(GridDiscovery discovery, WaitLimit limit) {
-        this(discovery, limit, false);
-    }
-
-    private GridSpaceDirectory(GridDiscovery discovery, WaitLimit limit, boolean isInsecure) {
+    /**
+     * Uses a discovery that has already found a tracker, and waits at most {@code limit} for a space.
+     *
+     * @param isInsecure whether commands need the option {@code --insecure-network} for this grid
+     */
+    public GridSpaceDirectory(GridDiscovery discovery, WaitLimit limit, boolean isInsecure) {
         this.isInsecure = isInsecure;
         this.discovery = discovery;
         this.listed = new MemberCache(discovery::members);

@@ -119,7 +119,7 @@ public final class TrackerLookup implements GridLookup {
 
     @Override
     public GridSpaceDirectory consoleSpaces() {
-        return new GridSpaceDirectory(search.discovery(), limit);
+        return new GridSpaceDirectory(search.discovery(), limit, network().insecureNetwork());
     }
 
     @Override

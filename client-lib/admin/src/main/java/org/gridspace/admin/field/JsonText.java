@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a value as JSON. A program that shows only strings and longs never loads this class, so it needs no Jackson. */
+/** Writes a value as JSON. A program that shows only strings never loads this class, so it needs no Jackson. */
 final class JsonText {
     private static final ObjectWriter JSON = new ObjectMapper().writer();
 

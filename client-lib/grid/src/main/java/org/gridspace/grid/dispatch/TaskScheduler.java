@@ -238,7 +238,7 @@ final class TaskScheduler {
             hasReportedLack = true;
             String line = "The quorum of " + scheduling.needs().quorum() + " lacks an owner for "
                     + lacking.dispatchedTask().label() + ": each available owner already has that task, is excluded,"
-                    + " or has continued it too often. Start a worker of a further owner";
+                    + " or has continued it too often. The task waits until an absent owner returns, or a further owner joins";
             threads.execute(() -> context.print(line));
         }
     }
@@ -273,7 +273,8 @@ final class TaskScheduler {
             addAttempt(
                     task,
                     assignment,
-                    assignment.worker() + " has had the task for " + assignment.ageMillis(now) + " ms");
+                    assignment.worker() + " has had the task for " + assignment.ageMillis(now)
+                            + " ms, which is much longer than this job's average");
         } else if (!task.isDecided() && !task.needsAssignment() && selector.hasIdleWithCheckpoint(task)) {
             addAttempt(task, assignment, "an owner with a checkpoint has an idle worker");
         }
@@ -349,9 +350,9 @@ final class TaskScheduler {
         if (task == null || assignment == null) {
             return false;
         }
-        quorumStats.recordRun();
         assignment.markAnswered();
         if (task.isOver()) {
+            quorumStats.recordRun();
             selector.recordRecall(assignment.worker(), false);
             removeAssignment(task, assignment);
             return false;
@@ -374,6 +375,7 @@ final class TaskScheduler {
             onTimeUp(task, assignment.worker());
             return;
         }
+        quorumStats.recordRun();
         long now = System.nanoTime();
         DispatchedTask dispatched = task.dispatchedTask();
         threads.execute(() -> dispatched

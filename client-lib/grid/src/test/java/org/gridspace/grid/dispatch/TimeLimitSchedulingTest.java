@@ -48,6 +48,7 @@ class TimeLimitSchedulingTest extends SchedulerScenario {
                 .containsExactly("a", "b", "a", "a", "b");
         answer(0, "a1", "25");
         assertThat(task.state()).isEqualTo("25");
+        assertThat(scheduler.quorumReport().getFirst()).contains("Runs: 2,");
     }
 
     @Test
