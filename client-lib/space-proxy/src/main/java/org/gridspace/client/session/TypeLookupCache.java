@@ -63,9 +63,11 @@ public final class TypeLookupCache<K, V> {
         return value == null ? beingPublished.get(key) : value;
     }
 
-    /** Returns the values that the space has sent so far. */
+    /** Returns the values that the space has sent so far, possibly with duplicates. */
     public List<V> known() {
-        return List.copyOf(known.values());
+        List<V> values = new ArrayList<>(beingPublished.values()); // first, because values move from there to known
+        values.addAll(known.values());
+        return values;
     }
 
     /**
